@@ -34,21 +34,22 @@ test.each<[string, string, object]>([
   ["iterator.invented", "new Set().values().invented()", ITERATOR],
   ["process.invented", "process.invented()", process],
   ["util.invented", "util.invented()", util],
-])("the current bench refuses %s in `%s`, and puts it back", async (api, expression, owner) => {
+])("a bench of release 0.7 refuses %s in `%s`, and puts it back", async (api, expression, owner) => {
   const descriptor = invent(owner);
   const rules = await rulesOf(expression, 'import util from "node:util";');
-  const bench = await createTestBench(rules, { profile: "current" });
+  const bench = await createTestBench(rules, { profile: "0.7" });
   expect(() => bench.apply(0)).toThrow(
     expect.objectContaining({ hazards: [expect.objectContaining({ api, at: expect.stringMatching(/app\.ts:2$/) })] }),
   );
   expect(Object.getOwnPropertyDescriptor(owner, "invented")).toEqual(descriptor);
 });
 
-test("a bench of release 0.6, a bench without a profile and the plain guard each warn once", async () => {
+test("every bench that a test of release 0.6 can have, and the plain guard, warn once", async () => {
   invent(globalThis);
   const warned = warnings();
   const apps = [
     await createTestBench(await rulesOf("invented()"), { profile: "0.6" }),
+    await createTestBench(await rulesOf("invented()"), { profile: "current" }),
     await createTestBench(await rulesOf("invented()")),
     guardDeterminism(await rulesOf("invented()")),
   ];
@@ -56,11 +57,24 @@ test("a bench of release 0.6, a bench without a profile and the plain guard each
   expect(warned()).toEqual(apps.map(() => expect.stringContaining("used globalThis.invented")));
 });
 
+test("the current bench refuses Temporal, which reads the clock", async () => {
+  if (!("Temporal" in globalThis)) invent(globalThis, "Temporal");
+  const bench = await createTestBench(await rulesOf("typeof Temporal"), { profile: "current" });
+  expect(() => bench.apply(0)).toThrow("globalThis.Temporal");
+});
+
+test("a package's own global is no built-in, even if another copy of the package has set it", async () => {
+  invent(globalThis, "__settings");
+  const warned = warnings();
+  const rules = await rulesOf("globalThis.__settings()", "globalThis.__settings ??= () => 8;");
+  expect([(await createTestBench(rules, { profile: "0.7" })).apply(0), warned()]).toEqual([7, []]);
+});
+
 test("an application without a rules file gets only a warning, because it may have set the global itself", async () => {
   invent(globalThis);
   const warned = warnings();
   const app = { apply: () => (Reflect.get(globalThis, "invented") as () => number)() };
-  expect((await createTestBench(app, { profile: "current" })).apply(0)).toBe(7);
+  expect((await createTestBench(app, { profile: "0.7" })).apply(0)).toBe(7);
   expect(warned()).toContainEqual(expect.stringContaining("used globalThis.invented"));
 });
 
@@ -83,7 +97,7 @@ test("the known built-ins, the helpers of Narses and an own field with a new bui
     Object.assign([], { invented: 1 }).invented, structuredClone([2, 1]).toSorted().at(0),
     new TextDecoder().decode(new TextEncoder().encode("a")), new Date(0).toISOString(), util.format("%o", 1n),
   ]`;
-  const bench = await createTestBench(await rulesOf(body, imports), { profile: "current" });
+  const bench = await createTestBench(await rulesOf(body, imports), { profile: "0.7" });
   expect([bench.apply(0), warned()]).toEqual([[true, 1, 1, "a", "1970-01-01T00:00:00.000Z", "1n"], []]);
 });
 

@@ -64,12 +64,9 @@ export function guardDeterminism<Op, Result, Question, Answer>(
   return guardWith(app as StateMachine, options) as StateMachine<Op, Result, Question, Answer>;
 }
 
-/** With `refusesUnknown`, a rules file's use of an unknown built-in is a violation. */
-export function guardWith(
-  app: StateMachine,
-  options: GuardOptions & { readonly refusesUnknown?: boolean },
-): Application {
-  const { refusesUnknown = false } = options;
+/** `refusesUnknown` chooses the unknown built-ins whose use by a rules file is a violation, and not only a warning. */
+export function guardWith(app: StateMachine, options: GuardOptions & Pick<Subject, "refusesUnknown">): Application {
+  const { refusesUnknown } = options;
   const fresh = (): StateMachine => atOnce(options.fresh?.(), "guardDeterminism: `fresh` must be synchronous") ?? app;
   const warn = warningOnce(app);
   function guardFile(first: Application, file: RulesFile): Application {
@@ -95,7 +92,7 @@ interface Subject {
   readonly second: () => Application;
   readonly reloaded: (() => Application) | undefined;
   readonly file?: RulesFile;
-  readonly refusesUnknown?: boolean;
+  readonly refusesUnknown?: ((api: string) => boolean) | undefined;
   /** Takes the findings that are no violations, because earlier releases have accepted them. */
   readonly warn: (topic: string, text: string) => void;
 }
@@ -203,10 +200,7 @@ const MEMORY =
   "something from an earlier call or from the loading, and a restart loses it. Keep it in the store";
 
 /** Returns a watcher that sorts the trapped calls into violations and warnings. */
-function watcherOf(
-  { file, reloaded, refusesUnknown = false, warn }: Subject,
-  hazards: Hazard[],
-): Omit<Watcher, "isSilent"> {
+function watcherOf({ file, reloaded, refusesUnknown, warn }: Subject, hazards: Hazard[]): Omit<Watcher, "isSilent"> {
   const seen = new Set<string>();
   function note(api: string, why: string, isViolation: boolean): boolean {
     if (seen.has(api) || hazards.length >= HAZARDS_MAX) return isViolation;
@@ -220,7 +214,8 @@ function watcherOf(
   const isSource = file === undefined && reloaded !== undefined;
   return {
     forbids: (api, why) => note(api, why, !(isSource && why === FLOAT)),
-    noteVersion: (api, why) => void note(api, why, why === UNKNOWN ? refusesUnknown : file !== undefined),
+    noteVersion: (api, why) =>
+      void note(api, why, why === UNKNOWN ? refusesUnknown?.(api) === true : file !== undefined),
   };
 }
 

@@ -54,11 +54,14 @@ function watchProcess(check: Check, isTrapped: IsTrapped, undo: Undo): void {
   undo.push(() => void defineProperty(globalThis, "process", real));
 }
 
+/** Packages such as zod keep their settings in a global with a leading underscore, which no built-in has. */
+const isOfPackage = (owner: object, key: string): boolean => owner === globalThis && key.startsWith("_");
+
 /** Adds the functions that restore the built-ins to `undo`. A polyfill that the rules file brings is its own code. */
 export function setUnknownTraps(check: Check, isTrapped: IsTrapped, undo: Undo): void {
   for (const { owner, name, keys } of KNOWN_BUILT_INS)
     for (const key of Object.getOwnPropertyNames(owner))
-      if (!keys.has(key) && !isTrapped(owner, key) && !isChangedByRules(owner, key))
+      if (!keys.has(key) && !isOfPackage(owner, key) && !isTrapped(owner, key) && !isChangedByRules(owner, key))
         watchMember(owner, key, `${name}.${key}`, check, undo);
   watchProcess(check, isTrapped, undo);
 }

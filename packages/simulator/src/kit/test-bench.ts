@@ -300,7 +300,10 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
     ...(workMax !== undefined && { workMax }),
   };
   if (guard && rulesFolderOf(app) === undefined) warnOfSource();
-  const refusesUnknown = release === "current" || isAfter(release, "0.6");
+  // A test that names "current" may be older than this check, and must keep passing. Only `Temporal` is refused there
+  // too, because it reads the clock and the time zone.
+  const refusesUnknown = (api: string): boolean =>
+    release === "current" ? api === "globalThis.Temporal" : isAfter(release, "0.6");
   const running: Application = guard ? guardWith(app as Application, { refusesUnknown }) : app;
   if (snapshot !== undefined && (options.genesis ?? options.version) !== undefined)
     throw new TypeError("a snapshot brings its own state, so it cannot be combined with `genesis` or `version`");
