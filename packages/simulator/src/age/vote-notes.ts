@@ -46,6 +46,12 @@ function enterSuperblock({ files, self, membership }: NotesStart<VoteLog>): Supe
 export class VoteNotes {
   /** The marker lies outside the data directory, so it survives a wipe and a restored backup. */
   #mark: Mark | undefined;
+  /** A disk that is wiped before the key's first start takes no vote with it. */
+  #hadVotedAtWipe = false;
+
+  onWipe(): void {
+    this.#hadVotedAtWipe = this.#mark !== undefined;
+  }
 
   async open<Log extends VoteLog>(start: NotesStart<Log>): Promise<VoteHistory<Log>> {
     const { name, membership, files, votes, truth } = start;
@@ -85,7 +91,13 @@ export class VoteNotes {
       throw new Violation("liveness", "vote-history", `${name} has lost no vote, but starts with amnesia: ${why}`);
     }
     const types = history.log.recovered.map((bytes) => start.codec.decodeRecord(bytes).type);
-    if (truth === "wiped" && hasVoted && lost === undefined && !types.includes("amnesia") && !types.includes("lost"))
+    if (
+      truth === "wiped" &&
+      this.#hadVotedAtWipe &&
+      lost === undefined &&
+      !types.includes("amnesia") &&
+      !types.includes("lost")
+    )
       throw new Violation("safety", "vote-history", `${name} has lost its votes of this epoch, and does not notice`);
     return history;
   }

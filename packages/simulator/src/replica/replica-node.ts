@@ -222,6 +222,7 @@ export class ReplicaNode implements SimNode {
 
   wipe(): void {
     this.epochs.recordDiskLoss();
+    this.notes?.onWipe();
     this.lastLog = undefined;
     this.lostLastSync = false;
     this.disk.wipe();
