@@ -100,6 +100,8 @@ async function receiptTimer(directory: string): Promise<() => number[]> {
   };
 }
 
+const msText = (times: readonly number[]): string => String(Number(median(times).toPrecision(3)));
+
 type Timer = () => number[] | Promise<number[]>;
 
 /** The two clusters take turns, so that a busy machine slows both alike. */
@@ -110,7 +112,7 @@ async function compare(what: string, rounds: number, timeYoung: Timer, timeOld: 
     young.push(...(await timeYoung()));
     old.push(...(await timeOld()));
   }
-  const times = `${median(young).toFixed(2)} ms when new, ${median(old).toFixed(2)} ms after ${PLANS} plans`;
+  const times = `${msText(young)} ms when new, ${msText(old)} ms after ${PLANS} plans`;
   process.stdout.write(`${what}: ${times}, ratio ${(median(old) / median(young)).toFixed(2)}\n`);
 }
 
@@ -123,25 +125,26 @@ try {
   await create(old, PLANS);
   // No process can make a cache below a missing folder.
   const caches = { "": root, " without the cache": join(root, "missing/cache") };
-  for (const [suffix, cache] of Object.entries(caches)) {
-    process.env["XDG_CACHE_HOME"] = cache;
-    await compare(
-      `start${suffix}`,
-      START_ROUNDS,
-      () => timeStarts(young),
-      () => timeStarts(old),
-    );
-    await startAll(young);
-    await startAll(old);
-    await compare(
-      `command${suffix}`,
-      COMMAND_ROUNDS,
-      () => timeCommand(young),
-      () => timeCommand(old),
-    );
-    if (cache === root) await compare("receipt", RECEIPT_ROUNDS, await receiptTimer(young), await receiptTimer(old));
-    await stopAll();
-  }
+  const compareWithAndWithoutCache = async (
+    what: string,
+    rounds: number,
+    time: (directory: string) => ReturnType<Timer>,
+  ) => {
+    for (const [suffix, cache] of Object.entries(caches)) {
+      process.env["XDG_CACHE_HOME"] = cache;
+      await compare(
+        what + suffix,
+        rounds,
+        () => time(young),
+        () => time(old),
+      );
+    }
+  };
+  await compareWithAndWithoutCache("start", START_ROUNDS, timeStarts);
+  await startAll(young);
+  await startAll(old);
+  await compare("receipt", RECEIPT_ROUNDS, await receiptTimer(young), await receiptTimer(old));
+  await compareWithAndWithoutCache("command", COMMAND_ROUNDS, timeCommand);
 } finally {
   await stopAll();
   rmSync(root, { recursive: true, force: true });

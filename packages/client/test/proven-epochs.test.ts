@@ -56,8 +56,10 @@ test("links that one caller has learned do not end the last epoch of another cal
   const short = { ...copy(), links: copy().links.slice(0, 1) };
   const [, ofSecond = new Uint8Array()] = known.linksAfter(0);
   const learner = new Epochs(short);
+  const bystander = new Epochs(short);
   const second = learner.current;
   learner.add(ofSecond);
+  expect([bystander.count, bystander.linksAfter(0).length]).toEqual([2, 1]);
   expect(second.end?.seq).toBe(16);
   expect(membershipOf(short, ofSecond).end).toBeUndefined();
 

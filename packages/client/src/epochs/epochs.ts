@@ -7,15 +7,7 @@ import { typoHint } from "@narses/core/internal";
 import type { EpochStart } from "@narses/membership/internal";
 import { createMembership, type Membership } from "../cluster/membership.ts";
 import { fromBase64, toBase64 } from "../support/text-bytes.ts";
-import {
-  configOf,
-  provenFirst,
-  provenLink,
-  rememberedFile,
-  rememberFile,
-  startOf,
-  type ProvenEpoch,
-} from "./proven-epochs.ts";
+import { configOf, provenFirst, provenLink, rememberedFile, startOf, type ProvenEpoch } from "./proven-epochs.ts";
 
 /**
  * Returns the membership of the epoch named in the header of `bytes`, so that they are verified with that epoch's keys.
@@ -35,8 +27,8 @@ export class Epochs {
   /** The epoch with which the cluster was created. */
   readonly first: Membership;
   /** The links in base64. Each one ends the epoch with the same index. */
-  readonly #links: string[];
-  readonly #proven: ProvenEpoch[];
+  #links: string[];
+  #proven: ProvenEpoch[];
   #last: ProvenEpoch;
   /** The memberships by index. Most epochs of an old cluster are never asked for, so each is made on first use. */
   readonly #memberships = new Map<number, OpenMembership>();
@@ -57,8 +49,8 @@ export class Epochs {
     const first = provenFirst(this.first);
     // A subclass must get to check every epoch.
     const known = this.check === undefined ? rememberedFile(first, links) : undefined;
-    this.#links = known?.links.slice() ?? [];
-    this.#proven = known?.epochs.slice() ?? [first];
+    this.#links = known?.links ?? [];
+    this.#proven = known?.epochs ?? [first];
     this.#last = this.#proven.at(-1) ?? first;
     if (known !== undefined) {
       this.#endAt(0, known.epochs[1]);
@@ -74,7 +66,7 @@ export class Epochs {
         cause: error,
       });
     }
-    if (links.length > 0) rememberFile(first, { links: this.#links, epochs: this.#proven });
+    if (links.length > 0) first.chain.lastFile = { links: this.#links, epochs: this.#proven };
   }
 
   /** The cluster id. It comes from the first epoch and never changes. */
@@ -169,6 +161,9 @@ export class Epochs {
    * @throws NarsesError CONFIG_INVALID if it is valid, but this release cannot read the epoch that it proves.
    */
   add(link: Uint8Array): Membership {
+    // Other chains that were built from the same file share these lists.
+    this.#links = this.#links.slice();
+    this.#proven = this.#proven.slice();
     this.#append(toBase64(link));
     return this.current;
   }

@@ -18,10 +18,12 @@ const REMEMBERED_CHAIN_LENGTH_MAX = 1 << 30;
 /** Replicas may put different signatures into their links. A process remembers this many links for each epoch. */
 export const REMEMBERED_VARIANTS_MAX = 16;
 
-/** The links of a cluster file, and its epochs from the first one on. */
+/** The links of a cluster file, and its epochs from the first one on. Several chains may share these lists. */
 interface ProvenFile {
-  readonly links: string[];
-  readonly epochs: readonly ProvenEpoch[];
+  links: string[];
+  readonly epochs: ProvenEpoch[];
+  /** The caller's own list, which it may have altered since. */
+  given?: readonly string[];
 }
 
 interface Chain {
@@ -159,19 +161,13 @@ export function provenLink(before: ProvenEpoch, text: string): ProvenLink {
   return exact === text ? remember(before, { text, next: verify(before, bytes) }) : provenLink(before, exact);
 }
 
-/** Returns the file that `rememberFile` got last for this cluster, if it has exactly these links. */
+/** Returns the last file of this cluster, if it has exactly these links. */
 export function rememberedFile({ chain: { lastFile } }: ProvenEpoch, links: readonly string[]): ProvenFile | undefined {
-  if (lastFile?.links.length !== links.length) return undefined;
-  const known = lastFile.links;
-  for (let index = 0; index < known.length; index++) {
-    const link = links[index];
-    if (link === undefined || link !== known[index]) return undefined;
-    // The caller's next comparison then meets the very same string, and need not read it.
-    known[index] = link;
-  }
+  // Unlike `===`, `Object.is` does not read a string that is compared with itself, which saves a cache miss each.
+  if (lastFile?.links.length !== links.length || !lastFile.links.every((link, at) => Object.is(link, links[at])))
+    return undefined;
+  // Equal links may still be other strings. The caller's next comparison should meet its own.
+  if (lastFile.given !== links) lastFile.links = links.slice();
+  lastFile.given = links;
   return lastFile;
-}
-
-export function rememberFile({ chain }: ProvenEpoch, { links, epochs }: ProvenFile): void {
-  chain.lastFile = { links: links.slice(), epochs: epochs.slice() };
 }
