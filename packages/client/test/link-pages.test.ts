@@ -16,7 +16,9 @@ const replicas = founded.replicas.map((replica) => ({ ...replica, addresses: ["/
 const complete = await chainOf({ ...founded, replicas }, 20);
 
 /** Lets a client ask one replica, and returns the epoch that it reaches and the epochs after which it has asked. */
-async function fetchFrom(answer: (after: number) => readonly Uint8Array[]): Promise<[number, number[]]> {
+async function fetchFrom(
+  answer: (after: number, epochs: Epochs) => readonly Uint8Array[],
+): Promise<[number, number[]]> {
   const epochs = new Epochs(complete.first.cluster);
   const asked: number[] = [];
   const follower = new Follower({
@@ -28,7 +30,7 @@ async function fetchFrom(answer: (after: number) => readonly Uint8Array[]): Prom
     async ask(_replica, _method, params) {
       const { after } = params as { after: number };
       if (asked.push(after) > 20) throw new RangeError("the client does not stop asking");
-      return answer(after);
+      return answer(after, epochs);
     },
     followed: ignore,
     onUnreadable: ignore,
@@ -46,6 +48,15 @@ test("a client asks for the next page until one is not full", async () => {
 test("a replica that repeats a full page, or fills one with rubbish, is not asked again", async () => {
   expect(await fetchFrom(() => pageOfLinks(complete, 0))).toEqual([8, [0, 8]]);
   expect(await fetchFrom((after) => [...complete.linksAfter(after, 1), new Uint8Array(4 * MIB)])).toEqual([1, [0]]);
+});
+
+test("a replica whose page another one has delivered first is not asked for the next", async () => {
+  const overtaken = (after: number, epochs: Epochs): readonly Uint8Array[] => {
+    const page = pageOfLinks(complete, after);
+    epochs.follow(page, after);
+    return page;
+  };
+  expect(await fetchFrom(overtaken)).toEqual([8, [0]]);
 });
 
 test("a page leaves out a last link that would burst a client's queue, unless that link is alone", () => {
