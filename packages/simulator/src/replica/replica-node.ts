@@ -5,34 +5,23 @@
 import {
   NarsesError,
   TICK_MS,
-  type Digest,
   type Effect,
   type EngineStatus,
   type LogRecord,
-  type Memory,
   type ReplicaId,
   type Signed,
   type SignedBody,
-  type View,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
   EpochManager,
   runReplica,
   silentLogger,
-  type Codec,
   type InstanceEvents,
   type ReplicaInstance,
   type ReplicaStatus,
-  type VoteHistory,
 } from "@narses/runtime";
-import {
-  openStateOver,
-  openVoteLog,
-  SEGMENT_BYTES_MIN,
-  type DiskOperation,
-  type SegmentedVoteLog,
-} from "@narses/storage/portable";
+import { openStateOver, type DiskOperation } from "@narses/storage/portable";
 import { hides, type Policy } from "../adversaries/policy.ts";
 import { VoteNotes } from "../age/vote-notes.ts";
 import { MachineClock } from "../clocks/machine-clock.ts";
@@ -47,6 +36,7 @@ import { ReplicaDisk } from "../disks/replica-disk.ts";
 import type { Accepted, Caller } from "../links/client-transport.ts";
 import type { Head, Machine, SimNode, WatchedEngine } from "../node.ts";
 import { Process } from "../base/process.ts";
+import { openNodeHistory } from "./node-history.ts";
 import { NodeSockets } from "./node-sockets.ts";
 import type { ReplicaNodeOptions, ReplicaNodeWorld } from "./replica-node-world.ts";
 import type { Random } from "../base/random.ts";
@@ -65,11 +55,6 @@ const HANDSHAKE_PERIOD_US = 300_000;
 
 /** Returns a promise that never settles. It stops the remaining code of a dead process. */
 const never = <T>(): Promise<T> => new Promise<T>(() => undefined);
-
-interface NodeHistory extends Partial<Pick<VoteHistory, "noteView" | "onOpened">> {
-  readonly log: SegmentedVoteLog;
-  readonly memory: (records: readonly LogRecord[]) => Memory;
-}
 
 export class ReplicaNode implements SimNode {
   readonly options: ReplicaNodeOptions;
@@ -307,7 +292,22 @@ export class ReplicaNode implements SimNode {
     const parts = world.partsOf(known, this);
     const latency = this.latency(instance.process);
     const firstView = world.firstViewOf(known);
-    const history = await this.openHistory(instance, parts.codec, firstView);
+    const history = await openNodeHistory({
+      name: this.name,
+      self: this.id,
+      epochs,
+      firstView,
+      codec: parts.codec,
+      files: new ProcessFiles(disk.files, disk.health, (operation, _path, bytes) =>
+        this.gate(instance, operation, bytes),
+      ),
+      openedIn: disk.openedIn,
+      notes: this.notes,
+      isCorrect: options.fault === "none",
+      salt: () => this.random.word(),
+      nonce: () => hashText(`${this.name} starts for the ${++this.starts}. time`),
+      beforeMark: () => this.gate(instance, "sync", 0),
+    });
     const { log } = history;
     const records = log.recovered.map((bytes) => parts.codec.decodeRecord(bytes));
     const formerLog = this.lastLog?.epoch === instance.epoch ? this.lastLog.log : undefined;
@@ -385,45 +385,6 @@ export class ReplicaNode implements SimNode {
     this.everyTick(instance);
     this.shakeHands(instance, onAhead);
     return { core, close: () => this.closeInstance(instance) };
-  }
-
-  private async openHistory(instance: InstanceState, codec: Codec, firstView: View): Promise<NodeHistory> {
-    const { disk, epochs, name } = this;
-    const files = new ProcessFiles(disk.files, disk.health, (operation, _path, bytes) =>
-      this.gate(instance, operation, bytes),
-    );
-    const votes = ReplicaDisk.votesOf(instance.epoch);
-    const openLog = (mustExist: boolean): Promise<SegmentedVoteLog> =>
-      openVoteLog({
-        directory: votes,
-        segmentBytes: SEGMENT_BYTES_MIN,
-        files,
-        mustExist,
-        salt: () => this.random.word(),
-      });
-    const nonce = (): Digest => hashText(`${name} starts for the ${++this.starts}. time`);
-    if (this.notes === undefined) {
-      const memory = (records: readonly LogRecord[]): Memory => {
-        const forgot = epochs.forgot && !records.some(({ type }) => ["amnesia", "lost"].includes(type));
-        return { nonce: nonce(), ...(forgot && { lost: { view: undefined } }) };
-      };
-      return { log: await openLog(disk.openedIn >= instance.epoch), memory };
-    }
-    const isSound = this.options.fault === "none" && !epochs.wasWiped;
-    const history = await this.notes.open({
-      name,
-      self: this.id,
-      membership: epochs.known.current,
-      firstView,
-      files,
-      votes,
-      openLog,
-      codec,
-      nonce: nonce(),
-      beforeMark: () => this.gate(instance, "sync", 0),
-      truth: isSound ? "sound" : epochs.forgot ? "wiped" : "unknown",
-    });
-    return { ...history, memory: () => history.memory };
   }
 
   private shakeHands(instance: InstanceState, onAhead: () => void): void {
