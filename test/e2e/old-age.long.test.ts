@@ -74,6 +74,13 @@ test.each(["pbft", "raft", "paxos"] as const)("a cluster of %s outlives its coun
     expect(await applyPlan(client, plan)).toMatchObject({ epoch: 2, behind: [] });
     await addRowsAsNewClient();
   });
-  await whileRunning(async () => void (await addRowsAsNewClient()));
+  await whileRunning(async () => {
+    await addRowsAsNewClient();
+    await using client = await newClient();
+    const { limits } = (await client.call(0, "status", {})) as { limits: { name: string; used: number }[] };
+    const used = Object.fromEntries(limits.map((limit) => [limit.name, limit.used]));
+    expect(used["slots"]).toBeGreaterThan(2 ** 33);
+    expect(used["link-bytes"]).toBe(client.epochs.file.links?.join("").length);
+  });
   expect(losses.filter((message) => /vote/i.test(message))).toEqual([]);
 });

@@ -39,6 +39,7 @@ test("the framework's limits and the valid ones of the state machine reach the s
   expect(core.status().limits).toEqual([
     { name: "slots", used: 0, max: 2 ** 44 },
     { name: "plan-bytes", used: changeTo(cluster).config.length, max: cluster.parameters.bundleBytesMax },
+    { name: "link-bytes", used: 0, max: 2 ** 29 },
     { name: "seats", used: 3, max: 4 },
   ]);
   expect(await core.metrics().render()).toMatch(/^narses_limit_used_ratio\{limit="seats"\} 0.75$/m);

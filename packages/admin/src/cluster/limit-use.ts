@@ -9,6 +9,7 @@ const WARNING_SHARE = 0.5;
 const ADVICE: Readonly<Record<string, string>> = {
   slots: "after the last one, no client can open a session. Restore a snapshot into a new cluster before then",
   "plan-bytes": "every plan holds the whole configuration. Expel unused client keys, or raise bundleBytesMax",
+  "link-bytes": "beyond them, no snapshot or archive can be written. Restore a snapshot into a new cluster before then",
 };
 
 const shareOf = ({ used, max }: LimitUse): number => used / max;

@@ -1,5 +1,5 @@
 /** Measures how much a cluster has used of each limit that time alone can bring it to. */
-import { changeTo } from "@narses/client";
+import { changeTo, type Epochs } from "@narses/client";
 import type { ClusterConfig, Notice } from "@narses/core";
 import { SESSION_ANCHORS } from "@narses/core/internal";
 
@@ -10,14 +10,8 @@ const CONFIG_BYTES_MAX = 1 << 20;
 /** A state machine may report this many limits. Each becomes a series of a metric. */
 const APPLICATION_LIMITS_MAX = 16;
 
-/** A configuration never changes, and one with thousands of keys takes a while to write out. */
-const planBytes = new WeakMap<ClusterConfig, number>();
-
-function planUse(cluster: ClusterConfig): LimitUse {
-  const used = planBytes.get(cluster) ?? Buffer.byteLength(changeTo(cluster).config);
-  planBytes.set(cluster, used);
-  return { name: "plan-bytes", used, max: Math.min(cluster.parameters.bundleBytesMax, CONFIG_BYTES_MAX) };
-}
+/** A cluster file with all its links must fit into one string, as a snapshot and an archive need it. */
+const LINKS_BYTES_MAX = 512 << 20;
 
 const isValid = (limit: Partial<LimitUse> | undefined): limit is LimitUse =>
   typeof limit?.name === "string" &&
@@ -30,8 +24,26 @@ export const checkedLimit = (limit: Partial<LimitUse> | undefined): LimitUse | u
   isValid(limit) ? { name: limit.name, used: limit.used, max: limit.max } : undefined;
 
 /** Returns the framework's limits, and then those in the state machine's notices. Each name appears once. */
-export function limitsOf(cluster: ClusterConfig, seq: number, notices: readonly Notice[] = []): readonly LimitUse[] {
-  const ofApplication = notices.flatMap(({ limit }) => limit ?? []).slice(0, APPLICATION_LIMITS_MAX);
-  const all = [{ name: "slots", used: seq, max: SESSION_ANCHORS }, planUse(cluster), ...ofApplication];
-  return all.filter(({ name }, i) => all.findIndex((other) => other.name === name) === i);
+export type LimitMeter = (seq: number, notices: readonly Notice[] | undefined) => readonly LimitUse[];
+
+export function createLimitMeter(cluster: ClusterConfig, epochs: Pick<Epochs, "file"> | undefined): LimitMeter {
+  // These stay the same for the whole epoch, and take a while to compute for thousands of keys or links.
+  let ofEpoch: readonly LimitUse[] | undefined;
+  return (seq, notices = []) => {
+    ofEpoch ??= [
+      {
+        name: "plan-bytes",
+        used: Buffer.byteLength(changeTo(cluster).config),
+        max: Math.min(cluster.parameters.bundleBytesMax, CONFIG_BYTES_MAX),
+      },
+      {
+        name: "link-bytes",
+        used: (epochs?.file.links ?? []).reduce((sum, { length }) => sum + length, 0),
+        max: LINKS_BYTES_MAX,
+      },
+    ];
+    const ofApplication = notices.flatMap(({ limit }) => limit ?? []).slice(0, APPLICATION_LIMITS_MAX);
+    const all = [{ name: "slots", used: seq, max: SESSION_ANCHORS }, ...ofEpoch, ...ofApplication];
+    return all.filter(({ name }, i) => all.findIndex((other) => other.name === name) === i);
+  };
 }

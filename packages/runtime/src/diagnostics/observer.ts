@@ -1,10 +1,12 @@
 /** Gathers the data for one replica's status, `why`, health and metrics. It never affects the replica's behaviour. */
+import type { Epochs } from "@narses/client";
 import type { Parameters, ReplicaId } from "@narses/core";
 import { WAITING_CLIENTS_SHOWN_MAX } from "../limits.ts";
 import type { Measures } from "../telemetry/distribution.ts";
 import { healthOf, type Health } from "./health.ts";
 import type { Incidents } from "../telemetry/incidents.ts";
 import type { Metrics, MetricsSources } from "./metrics.ts";
+import { createLimitMeter } from "./limit-use.ts";
 import { createNotices } from "./notices.ts";
 import { watchSlowness } from "./slowness.ts";
 import { statusOf, type ReplicaStatus, type StatusSources } from "./status.ts";
@@ -27,7 +29,8 @@ export interface ObserverInputs {
 }
 
 export interface ObserverOptions
-  extends Omit<StatusSources, "connected" | "heardMs" | "startedMs" | "notices" | "slow"> {
+  extends Omit<StatusSources, "connected" | "heardMs" | "startedMs" | "notices" | "limits" | "slow"> {
+  readonly epochs?: Pick<Epochs, "file"> | undefined;
   readonly parameters: Parameters;
   readonly incidents: Incidents;
   readonly measures: Measures;
@@ -47,6 +50,7 @@ export function createObserver(options: ObserverOptions): Observer & ObserverInp
     heardMs,
     startedMs: nowMs(),
     notices: createNotices(options),
+    limits: createLimitMeter(options.cluster, options.epochs),
   };
   const { tick, slow } = watchSlowness(sources);
   const status = (): ReplicaStatus => statusOf({ ...sources, slow });

@@ -37,7 +37,7 @@ import type { PendingBundles } from "../intake/pending.ts";
 import type { Pruner } from "../transfer/pruner.ts";
 import type { Backfill, BackfillStatus } from "../transfer/backfill.ts";
 import type { Transfer, TransferReport, TransferStatus } from "../transfer/transfer.ts";
-import { limitsOf } from "./limit-use.ts";
+import type { LimitMeter } from "./limit-use.ts";
 import { isPastWindow } from "./past-window.ts";
 import { isSilent, type Listener } from "./silent-peers.ts";
 
@@ -209,6 +209,7 @@ export interface StatusSources {
   readonly blocks: Pick<BlockStore, "gaps" | "head" | "pruned">;
   readonly state: Pick<StateStore, "durableSeq" | "get">;
   readonly notices: () => readonly Notice[] | undefined;
+  readonly limits: LimitMeter;
   readonly slow: () => readonly SlowPart[];
   readonly diskSpace: Pick<DiskSpace, "status">;
   readonly connections: ClientConnections;
@@ -312,7 +313,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     ...(aheadMs !== undefined && { timeAheadMs: aheadMs }),
     ...(slow.length > 0 && { slow }),
     ...(notices !== undefined && { notices }),
-    limits: limitsOf(cluster, header.seq, notices),
+    limits: sources.limits(header.seq, notices),
     ...(idempotencyKeys.length > 0 && { idempotencyKeys }),
     clients: connections.size,
     pendingBundles: pending.size,

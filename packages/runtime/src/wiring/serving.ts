@@ -73,6 +73,7 @@ function observerOf(lower: Ordering & Executing, assembly: Assembly): Serving["o
     app,
     cluster,
     clusterId,
+    epochs: lower.parts.epochs,
     engine,
     executor,
     execution,
