@@ -139,6 +139,8 @@ export class Operator {
     const answerOf = async (node: ReplicaNode, request?: AbandonRequest): Promise<AbandonAnswer | undefined> => {
       const isLiar = node.options.fault === "liar";
       if (request === undefined && (isLiar || this.isReckless)) return claim;
+      // The cluster may have shrunk since the operator began.
+      if (node.id >= this.client.epochs.current.quorums.n) return undefined;
       if (request === undefined || !isLiar)
         return (await tryCall(this.client, node.id, ABANDON_CALL, request)) as AbandonAnswer | undefined;
       const sign = (text: ClusterChange): Uint8Array | undefined => this.signed(text, [node]).signatures[0]?.signature;
