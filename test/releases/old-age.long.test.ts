@@ -41,6 +41,7 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
     replicas[3] = await startOld(3);
     await payWithoutReplica0();
 
+    expect(await ledger("status")).toMatch(/replica 3 runs release 0.6 .* before anybody applies a plan/);
     await ledger("cluster plan change.json --set pendingBundlesMax=4000");
     for (const id of [0, 1, 2]) await sample.run(`narses-ledger cluster sign change.json --home overrun/replica-${id}`);
     await expect(ledger("cluster apply change.json")).rejects.toThrow(/replica 3 runs a program .* would stop voting/);

@@ -2,7 +2,7 @@
 import { DEFAULT_PARAMETERS, epoch, faultsTolerated, replicaId, seqNum, view, type ClusterConfig } from "@narses/core";
 import { expect, test } from "vitest";
 import { checkQuorum, quorumText, requireQuorum } from "../src/change/quorum-check.ts";
-import { refuseSilencing } from "../src/change/shared-views.ts";
+import { refuseSilencing, silencingWarnings } from "../src/change/shared-views.ts";
 import { refuseMissingFeatures, refuseOldPrograms } from "../src/cluster/old-programs.ts";
 import type { ReplicaReport, ReplicaState } from "../src/cluster/replica-report.ts";
 
@@ -74,6 +74,24 @@ test("a plan is refused if it would silence a replica of release 0.6 that stays"
   expect([2 ** 20, 2 ** 21].map((at) => silenced(mixed(at), { cluster }))).toEqual([[], [2, 3]]);
   // One liar cannot block a plan by claiming a high view.
   expect(silenced([{ ...NEW, view: 2 ** 30 }, {}, {}, {}])).toEqual([]);
+});
+
+test("a replica of release 0.6 gets a warning if a plan may have silenced it, or if the next one would", () => {
+  const NEW = { features: ["shared-views"] };
+  const LOST = { silence: { cause: "amnesia", reason: "" } };
+  const warnings = (seq: number, ...states: readonly Partial<ReplicaState>[]) =>
+    silencingWarnings(reports(...states), {
+      cluster: four,
+      start: { seq: seqNum(seq), root: undefined, firstView: view(0) },
+    });
+  expect(warnings(8, LOST, { ...NEW, ...LOST }, {}, LOST)).toEqual([
+    expect.stringMatching(/^replicas 0, 3 run release 0.6 or earlier, which can take its votes for lost/),
+  ]);
+  expect(warnings(0, LOST, {}, {}, {})).toEqual([]);
+  const old = { view: 3_000_000 };
+  expect(warnings(0, { ...NEW, ...old }, old, { ...NEW, ...old }, NEW)).toEqual([
+    expect.stringMatching(/^replica 1 runs .* before anybody applies a plan/),
+  ]);
 });
 
 test("a change is refused while a replica that answers lacks a feature that the change needs", () => {

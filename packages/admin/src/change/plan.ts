@@ -17,6 +17,7 @@ import { openSteps, refuseInvalidSteps } from "./open-steps.ts";
 import type { Plan, PlanStep } from "./plan-file.ts";
 import { checkQuorum, requireReplicas, type QuorumCheck } from "./quorum-check.ts";
 import { routeTo } from "./route.ts";
+import { silencingWarnings } from "./shared-views.ts";
 import { checkPrograms } from "./version-check.ts";
 
 /** A week leaves time to send the file to signers in other organisations. */
@@ -85,6 +86,7 @@ export async function planChange(
     if (lacking === undefined) report("note", `all replicas have version ${appVersion} of the state machine`);
     else report("warning", lacking);
   }
+  for (const warning of silencingWarnings(counted, epochs.current, plan[0].next)) report("warning", warning);
   if (goal.expel !== undefined && last.clients === "open")
     report("warning", 'an expelled key can still submit, because the cluster takes any key; set clients to "listed"');
   const notices = bringsReplica(cluster, last) ? noticesOf(reports, cluster) : [];

@@ -14,6 +14,7 @@ import {
   noticesOf,
   obstacleOf,
   oldClientsIn,
+  silencingWarnings,
   visible,
   type Difference,
   type ReplicaReport,
@@ -183,6 +184,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const limits = limitsIn(reports, cluster);
   const used = limits.length === 0 ? "" : `\n${limitsText(limits)}`;
   const warned = [
+    ...silencingWarnings(reports, epochs.current),
     ...scarce,
     ...limitWarnings(limits),
     ...leftBehindWarnings(oldClients),
