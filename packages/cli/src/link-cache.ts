@@ -92,7 +92,8 @@ function orElse<T>(fallback: T, work: () => T): T {
 
 /** Returns the cache that the environment names. Windows gets none, because its files have no comparable owner. */
 export function linkCacheOf(env: NodeJS.ProcessEnv): LinkNotes | undefined {
-  const base = env["XDG_CACHE_HOME"] || join(env["HOME"] ?? "", ".cache");
+  const named = env["XDG_CACHE_HOME"] ?? "";
+  const base = isAbsolute(named) ? named : join(env["HOME"] ?? "", ".cache");
   if (!isAbsolute(base) || process.geteuid === undefined) return undefined;
   const folder = join(base, "narses-links");
   return {

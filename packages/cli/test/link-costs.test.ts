@@ -2,7 +2,7 @@
 import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type * as Client from "@narses/client";
-import { defineStateMachine, type ClusterConfig } from "@narses/core";
+import { defineStateMachine, toHex, type ClusterConfig } from "@narses/core";
 import type * as Crypto from "@narses/crypto";
 import { createCluster, startReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
@@ -109,6 +109,20 @@ describe("the cache of the command line", () => {
     const cache = await filledCache();
     using _user = vi.spyOn(process, "geteuid").mockReturnValue((process.geteuid?.() ?? 0) + 1);
     expect(await costIn(cache)).toBe(PLANS * QUORUM);
+  });
+
+  test("is written after a few links if the cluster lists many keys", async () => {
+    const { generateSeed, signingKeyFromSeed } = await import("@narses/crypto");
+    const clientKeys = Array.from({ length: 250 }, () => toHex(signingKeyFromSeed(generateSeed()).publicKey));
+    const large = (await chainOf({ ...clusterOf(4), clientKeys }, 16)).file;
+    const cache = temporaryDirectory();
+    expect([await costIn(cache, large), await costIn(cache, large)]).toEqual([16 * QUORUM, 0]);
+  });
+
+  test("lies in the home folder if XDG_CACHE_HOME is a relative path", () => {
+    const home = temporaryDirectory();
+    linkCacheOf({ XDG_CACHE_HOME: "relative", HOME: home })?.write(clusterId, []);
+    expect(existsSync(cacheFileIn(join(home, ".cache")))).toBe(true);
   });
 
   test("is not written for a young cluster, and holds eight clusters at most", async () => {

@@ -54,11 +54,12 @@ test("link files count only where they continue the file of their own cluster", 
   expect(await loadedFrom(withLinks(15))).toEqual(indexes(15));
 });
 
-test("a damaged link file is named", async () => {
+test.each(['{ "version": 1 }', '{ "vers'])("the damaged link file %s is named, with a remedy", async (text) => {
   const { path } = written(17);
-  writeFileSync(`${path}.links.1`, '{ "version": 1 }');
+  writeFileSync(`${path}.links.1`, text);
   await expect(loadCluster(path)).rejects.toMatchObject({
     code: "CONFIG_INVALID",
+    message: expect.stringContaining("or delete it"),
     data: { source: `${path}.links.1` },
   });
 });

@@ -5,6 +5,8 @@ import { grow, REMEMBERED_VARIANTS_MAX, useNotebook, type ProvenEpoch } from "./
 
 /** A process renews its notes once it has verified this many links that they lack. */
 const UNNOTED_LINKS_MAX = 32;
+/** A large configuration costs more to verify, so a link counts once more for each of this many characters. */
+const CONFIG_LENGTH_PER_LINK = 16 << 10;
 
 /** An epoch that verified links have proven. A cluster's notes list them in order, from its second epoch on. */
 export interface NotedEpoch {
@@ -64,9 +66,10 @@ function recall(before: ProvenEpoch, text: string, notes: LinkNotes): ProvenEpoc
 function noteLater(proven: ProvenEpoch, notes: LinkNotes): void {
   const { chain } = proven;
   if (chain.unnoted === undefined) return;
-  chain.unnoted++;
+  const isDue = chain.unnoted >= UNNOTED_LINKS_MAX;
+  chain.unnoted += 1 + Math.floor(proven.config.length / CONFIG_LENGTH_PER_LINK);
   // The caller is likely in the middle of a list, and the notes should cover all of it.
-  if (chain.unnoted === UNNOTED_LINKS_MAX) queueMicrotask(() => writeNotes(proven, notes));
+  if (!isDue && chain.unnoted >= UNNOTED_LINKS_MAX) queueMicrotask(() => writeNotes(proven, notes));
 }
 
 export function useLinkNotes(notes: LinkNotes | undefined): void {

@@ -233,7 +233,13 @@ export async function loadCluster(path: string): Promise<ClusterConfig> {
 }
 
 async function readLinkFile(path: string): Promise<LinkFile> {
-  const parsed = linkFileSchema.safeParse(await readJson(path, CLUSTER_FILE_BYTES_MAX));
-  if (!parsed.success) throw shapeError(path, parsed.error);
-  return parsed.data;
+  try {
+    const parsed = linkFileSchema.safeParse(await readJson(path, CLUSTER_FILE_BYTES_MAX));
+    if (!parsed.success) throw shapeError(path, parsed.error);
+    return parsed.data;
+  } catch (error) {
+    if (!(error instanceof NarsesError)) throw error;
+    const advice = "Copy this link file again, or delete it, because the replicas have its links too";
+    throw new NarsesError("CONFIG_INVALID", `${error.message}. ${advice}`, { source: path }, { cause: error });
+  }
 }
