@@ -139,21 +139,3 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-ap
       if (!object.apiVersion.startsWith("monitoring.") && object.kind !== "ServiceAccount") await create(object);
   });
 });
-
-test.runIf(hasPrograms("helm"))("every pod that opens a database has a writable temporary folder", async () => {
-  const { cwd, narses } = newProject();
-  await narses(`init cluster --name bank --clients open --host ${HOSTS}`);
-  await narses("key new web.key");
-  const jobs = ["--gateway", "127.0.0.1:7070 --key web.key", "--snapshot", "backups"];
-  await run(process.execPath, [NARSES, ..."deploy kubernetes out --dir cluster --app app.ts".split(" "), ...jobs], {
-    cwd,
-  });
-  const pods = (await render(cwd, "out/chart"))
-    .filter(({ kind }) => kind === "StatefulSet" || kind === "CronJob")
-    .map(({ spec }) => (spec.jobTemplate?.spec ?? spec).template.spec);
-  expect(pods).toHaveLength(3);
-  for (const { containers, volumes } of pods) {
-    expect(containers[0].volumeMounts).toContainEqual({ name: "tmp", mountPath: "/tmp" });
-    expect(volumes).toContainEqual({ name: "tmp", emptyDir: {} });
-  }
-});

@@ -162,7 +162,7 @@ test("tables that fall due together are verified again at a bounded rate", async
 });
 
 test.runIf(process.platform === "linux")(
-  "the tables of a large state stay unmapped, or the process warns",
+  "the tables of a large state stay unmapped, also without a temporary folder, or the process warns",
   async () => {
     const directory = temporaryDirectory();
     const first = await open(directory);
@@ -170,10 +170,8 @@ test.runIf(process.platform === "linux")(
     await first.checkpoint(seqNum(1));
     await first.close();
     expect(await startChild("child-read.ts", {}, directory).line()).toBe("0 mapped");
-
-    const missing = join(directory, "missing");
-    const warning = await startChild("child-read.ts", {}, directory, missing).line();
-    expect(warning).toMatch(/^NARSES_MAPPINGS_UNLIMITED: /);
-    expect(warning).toContain(missing);
+    expect(await startChild("child-read.ts", {}, directory, "no-tmp").line()).toBe("0 mapped");
+    const warning = await startChild("child-read.ts", {}, directory, "no-hard-links").line();
+    expect(warning).toMatch(/^NARSES_MAPPINGS_UNLIMITED: .*no hard links/);
   },
 );

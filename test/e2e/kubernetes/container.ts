@@ -29,7 +29,6 @@ interface Volume {
   readonly configMap?: { name: string };
   readonly secret?: { secretName: string; items?: readonly { key: string }[] };
   readonly projected?: { sources: readonly { configMap?: { name: string }; secret?: { name: string } }[] };
-  readonly emptyDir?: object;
   readonly persistentVolumeClaim?: { claimName: string };
 }
 
@@ -88,7 +87,7 @@ export async function startContainer(plane: ControlPlane, pod: Pod, ip: string):
   for (const { name, valueFrom } of declared) env[name] = fieldOf(pod, valueFrom.fieldRef.fieldPath);
   const expand = (text: string): string => text.replace(/\$\((\w+)\)/g, (all, name: string) => env[name] ?? all);
   const root = mkdtempSync(join(plane.cwd, "container-"));
-  // Like the image's read-only /tmp, this folder is of no use unless the pod mounts a volume there.
+  // This folder does not exist, so it is as useless as the image's read-only /tmp.
   env["TMPDIR"] = join(root, "tmp");
   const paths = /(?<=^|["=])\/(config|secret|data|marker|state|guard|tls|token|var\/run)\b/g;
   const translate = (text: string): string => text.replace(paths, `${root}/$1`).replace("0.0.0.0:", `${ip}:`);
@@ -101,10 +100,6 @@ export async function startContainer(plane: ControlPlane, pod: Pod, ip: string):
   for (const { name, mountPath, subPath, subPathExpr } of volumeMounts) {
     const volume = pod.spec.volumes.find((each) => each.name === name) as Volume;
     const target = join(root, mountPath);
-    if (volume.emptyDir) {
-      mkdirSync(target, { recursive: true });
-      continue;
-    }
     if (volume.persistentVolumeClaim) {
       symlinkSync(await volumeOf(plane, volume.persistentVolumeClaim.claimName), target);
       continue;

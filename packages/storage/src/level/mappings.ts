@@ -21,6 +21,8 @@ const MAPPED_BYTES_MAX = 32 << 20;
 const LAST_LEVEL = 6;
 /** The fields of a manifest's record (db/version_edit.cc). */
 const FIELD = { logNumber: 2, nextFileNumber: 3, lastSequence: 4, tableAdded: 7 } as const;
+/** A container can write here even if its root file system is read-only, as in the pods of the chart. */
+const SHARED_MEMORY = "/dev/shm";
 
 let storedBytes = 0;
 /** This reference keeps the placeholder open for the life of the process. */
@@ -38,8 +40,8 @@ function manifestOf(tables: readonly number[], tableBytes: number): Buffer {
   return encodeLog([Buffer.from([...counters, ...added])]);
 }
 
-async function openPlaceholder(): Promise<unknown> {
-  const directory = await mkdtemp(join(tmpdir(), "narses-tables-"));
+async function openPlaceholder(parent: string): Promise<unknown> {
+  const directory = await mkdtemp(join(parent, "narses-tables-"));
   try {
     const tables = Array.from({ length: MAPPINGS }, (_, i) => i + 2);
     const content = emptyTable();
@@ -62,7 +64,7 @@ function warnOfMappings(error: unknown): void {
   const reason = error instanceof Error ? error.message : String(error);
   process.emitWarning(
     `LevelDB may map up to ${MAPPINGS} tables into this process's memory, because the database that prevents it ` +
-      `cannot be made in ${tmpdir()} (${reason}). Make that folder writable, or name another in TMPDIR, and restart`,
+      `cannot be made in ${tmpdir()} or ${SHARED_MEMORY} (${reason}). Name a writable folder in TMPDIR, and restart`,
     { code: "NARSES_MAPPINGS_UNLIMITED" },
   );
 }
@@ -74,6 +76,8 @@ function warnOfMappings(error: unknown): void {
 export async function limitMappings(bytes: number): Promise<void> {
   storedBytes += bytes;
   if (storedBytes <= MAPPED_BYTES_MAX || process.platform !== "linux") return;
-  placeholder ??= openPlaceholder().catch(warnOfMappings);
+  placeholder ??= openPlaceholder(tmpdir())
+    .catch(() => openPlaceholder(SHARED_MEMORY))
+    .catch(warnOfMappings);
   await placeholder;
 }

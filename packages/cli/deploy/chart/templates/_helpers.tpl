@@ -55,15 +55,6 @@ securityContext:
 {{ toJson . | replace "$" "$$" }}
 {{- end }}
 
-{{/* The root file system is read-only, and a process with a large database needs a temporary folder. */}}
-{{- define "narses.tmpMount" -}}
-{ name: tmp, mountPath: /tmp }
-{{- end }}
-
-{{- define "narses.tmpVolume" -}}
-{ name: tmp, emptyDir: {} }
-{{- end }}
-
 {{/* A volume with the entries of SOURCE, and with the link files. Takes (list $ VOLUME SOURCE MODE). */}}
 {{- define "narses.volumeWithLinks" -}}
 {{- $values := (first .).Values }}

@@ -45,14 +45,12 @@ spec:
           resources: {{ toJson $.Values.gateway.resources }}
           volumeMounts:
             - { name: state, mountPath: /state }
-            - {{ include "narses.tmpMount" $ }}
             # The kubelet updates a whole Secret in place, so a renewed certificate needs no restart.
             - { name: files, mountPath: /secret, readOnly: true }
             {{- range concat (.homeFiles | default list) (and .homeFiles $.Values.linkFiles | default list) }}
             - { name: files, mountPath: /state/{{ . }}, subPath: {{ . }}, readOnly: true }
             {{- end }}
       volumes:
-        - {{ include "narses.tmpVolume" $ }}
         - {{ include "narses.filesVolume" (list $ $name) }}
   volumeClaimTemplates:
     - metadata: { name: state }

@@ -109,7 +109,6 @@ spec:
             - { name: keys, mountPath: /secret/replica.key, subPathExpr: $(POD_NAME).key, readOnly: true }
             - { name: data, mountPath: /data }
             - { name: marker, mountPath: /marker }
-            - {{ include "narses.tmpMount" . }}
             {{- if .Values.passphraseSecret }}
             - { name: passphrase, mountPath: /passphrase, readOnly: true }
             {{- end }}
@@ -120,7 +119,6 @@ spec:
             - { name: token, mountPath: /token, readOnly: true }
             {{- end }}
       volumes:
-        - {{ include "narses.tmpVolume" . }}
         {{- if .Values.linkFiles }}
         - {{ include "narses.volumeWithLinks" (list . "config" (dict "configMap" (dict "name" .Values.name)) 420) }}
         {{- else }}

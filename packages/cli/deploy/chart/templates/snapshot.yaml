@@ -25,10 +25,8 @@ spec:
               resources: {{ toJson $.Values.snapshot.resources }}
               volumeMounts:
                 - { name: snapshots, mountPath: /state }
-                - {{ include "narses.tmpMount" $ }}
                 - { name: files, mountPath: /secret, readOnly: true }
           volumes:
             - { name: snapshots, persistentVolumeClaim: { claimName: {{ quote .claim }} } }
-            - {{ include "narses.tmpVolume" $ }}
             - {{ include "narses.filesVolume" (list $ (print $.Values.name "-snapshot")) }}
 {{- end }}
