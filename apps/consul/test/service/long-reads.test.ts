@@ -14,6 +14,12 @@ test("indenting gives the text of JSON.stringify, also across parts", async () =
   expect(text.toString() === `${JSON.stringify(value, undefined, 4)}\n`).toBe(true);
 });
 
+test("indenting pauses after each part of 64 KiB", () => {
+  const json = JSON.stringify(Array(10).fill("x".repeat(64 << 10)));
+  // Only a step that has indented something reports new bytes. The later steps join the parts.
+  expect([...indented(json)].filter((bytes) => bytes > 0)).toHaveLength(10);
+});
+
 test("a blocking query misses no change that comes during one of its reads", async () => {
   const waiting = new WaitingQueries((read, answer) => answer.run(read(undefined as never)));
   const results = [

@@ -40,11 +40,12 @@ test("the body of a GET reaches the server", async () => {
 });
 
 test.runIf(hasPrograms("openssl"))("HTTPS trusts the system's authorities, and verifies the name", async () => {
-  const [known, unknown] = [temporaryDirectory(), temporaryDirectory()];
+  const [known, inFile, unknown] = [temporaryDirectory(), temporaryDirectory(), temporaryDirectory()];
   const request = "req -x509 -newkey ed25519 -nodes -keyout key -out cert -subj /CN=test -addext";
-  for (const cwd of [known, unknown])
+  for (const cwd of [known, inFile, unknown])
     await run("openssl", [...request.split(" "), "subjectAltName=IP:127.0.0.1"], { cwd });
   vi.stubEnv("SSL_CERT_DIR", known);
+  vi.stubEnv("SSL_CERT_FILE", join(inFile, "cert"));
   onTestFinished(() => void vi.unstubAllEnvs());
   const statusOf = async (directory: string, more = {}) => {
     const [key, cert] = ["key", "cert"].map((name) => readFileSync(join(directory, name)));
@@ -52,6 +53,7 @@ test.runIf(hasPrograms("openssl"))("HTTPS trusts the system's authorities, and v
     return (await check(server, more, "https")).status;
   };
   expect(await statusOf(known)).toBe("passing");
+  expect(await statusOf(inFile)).toBe("passing");
   expect(await statusOf(known, { Header: { Host: ["shop.example"] } })).toBe("passing");
   expect(await statusOf(known, { TLSServerName: "shop.example" })).toBe("critical");
   expect(await statusOf(unknown)).toBe("critical");

@@ -57,6 +57,46 @@ test.each([
   expect(getLease(bench.store, idOf(200))).toBeDefined();
 });
 
+test("a lease ends on time while another party keeps writing and deleting many keys", async () => {
+  const { bench, grant, fill, clear } = await start();
+  grant("alice", 1, 1);
+  for (let round = 0; round < 20; round++) {
+    for (const half of ["/a", "/b"]) fill("bob", half, 65);
+    expect(clear("bob", "")).toMatchObject({ wrote: true });
+    bench.advance(90);
+  }
+  expect(getLease(bench.store, idOf(1))).toBeUndefined();
+});
+
+test("a lease ends on time while a deletion of another party is unfinished", async () => {
+  useTinySteps(backlog, undefined, 1_000);
+  const { bench, meta, grant, fill, clear } = await start();
+  grant("alice", 1, 1);
+  fill("bob", "", 10);
+  clear("bob", "");
+  bench.advance(1_800);
+  expect([getLease(bench.store, idOf(1)), meta().marks]).toEqual([undefined, 1]);
+});
+
+test("large leases that expire together go in small steps, and another write passes them", async () => {
+  const { bench, meta, grant, write, putOf } = await start();
+  for (const id of [1, 2]) {
+    grant("alice", id, 1);
+    for (let part = 0; part < 4; part++) {
+      const puts = Array.from({ length: 128 }, (_, i) => putOf(`alice/${id}/${part}/${i}`, 0));
+      write(
+        "alice",
+        puts.map((put) => ({ ...put, lease: idOf(id) })),
+      );
+    }
+  }
+  bench.outage(1_000);
+  expect(write("bob", [putOf("bob", 0)])).toMatchObject({ wrote: true });
+  expect(meta().marks).toBeGreaterThan(0);
+  bench.advance(1_000);
+  expect(meta().keys).toBe(1);
+});
+
 test("a party's job gets every second turn, however many jobs another party has", async () => {
   useTinySteps(backlog, undefined, 1_000);
   const { bench, fill, clear } = await start();

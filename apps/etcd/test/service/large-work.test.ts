@@ -54,6 +54,7 @@ test("a full quota raises the alarm, and a compaction gives the space back", asy
   await expect(etcd.put("k", value)).rejects.toMatchObject(full);
   await expect(etcd.put("small", "")).rejects.toMatchObject(full);
   expect(await alarms()).toMatchObject([{ alarm: "NOSPACE" }]);
+  expect(await etcd.condition()).toBe("full");
 
   const { header } = await etcd.KV.DeleteRange(deleteRequest("k"), callOf());
   const compaction = etcd.KV.Compact({ revision: header!.revision!, physical: true }, callOf());

@@ -51,7 +51,7 @@ test("each restore of one backup continues above what the cluster before it can 
 });
 
 /** Imports up to a revision, takes a backup in 2030 before any gateway has run, and restores it. */
-async function revisionAfterRestore(revision: number, laterMs: number, version = 2) {
+async function revisionAfterRestore(revision: number, laterMs: number, version = etcdApp.version) {
   const { bench, cluster } = await foundService(etcdApp, {}, version);
   bench.outage(Date.UTC(2030, 0) - bench.time);
   bench.apply({ type: "import-begin" });

@@ -159,7 +159,7 @@ test("an import admits no session until it ends, can be repeated, and needs an e
 });
 
 test.each([
-  [2, 1_200_000_000, "1200000000"],
+  [3, 1_200_000_000, "1200000000"],
   [2, 2 ** 31 - 1, "2147483647"],
   [1, 1_200_000_000, "-947483648"],
 ])("version %i continues an imported counter of %i with %s", async (version, creates, next) => {
