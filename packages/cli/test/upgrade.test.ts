@@ -50,3 +50,21 @@ test("a replica that denies a feature can neither weaken the plan nor block it f
   for (denied of ["plan-expiry", "work-budget"]) await site.expectOutput(PLAN, 3, /replica 3 .*PROGRAM_OLD/);
   expect(await site.ok(`${PLAN} --without 3`)).toHaveProperty("next", next);
 });
+
+test("a plan whose split would fill the disk is applied only once there is room", async () => {
+  await site.createCluster({ replicas: 1 });
+  await site.ok(PLAN);
+  await site.ok(SIGN);
+  const ask = Reflect.get(ConnectedClient.prototype, "call");
+  const large = { stateBytes: 2 ** 30, oversizedBytes: 2 ** 30 };
+  let spareBytes = 0;
+  vi.spyOn(ConnectedClient.prototype, "call").mockImplementation(async function (this: ConnectedClient, ...args) {
+    const answer = (await ask.apply(this, args)) as { disk: { reserveBytes: number }; stored: object };
+    if (args[1] !== "status") return answer;
+    const disk = { ...answer.disk, freeBytes: answer.disk.reserveBytes + spareBytes };
+    return { ...answer, disk, stored: { ...answer.stored, ...large } };
+  });
+  await site.expectOutput("cluster apply @upgrade.json --dir @old", 3, /NOT_READY/);
+  spareBytes = 2 ** 32;
+  await site.ok("cluster apply @upgrade.json --dir @old");
+});

@@ -116,6 +116,17 @@ describe("a state from before the rule", () => {
     });
   });
 
+  test("reports the bytes that a split must rewrite, so that a plan can check the disks", async () => {
+    const state = await openStateStore({ ...OPTIONS, directory: temporaryDirectory(), pageLog: true });
+    onTestFinished(() => state.close());
+    state.put(VICTIM, MIB);
+    await state.checkpoint(seqNum(1));
+    expect(Math.floor((state.sizes?.()?.oversizedBytes ?? 0) / MIB.length)).toBe(1);
+    splitAll(state, LIMIT);
+    await state.checkpoint(seqNum(2));
+    expect(state.sizes?.()?.oversizedBytes).toBe(0);
+  });
+
   test("is swept in steps of about 1 MiB", async () => {
     const state = await memoryStateStore({ hasher, bucketBits: 8 });
     for (let i = 0; i < 1_000; i++) state.put(`a/${i}`, payload(i, 10_000));
