@@ -128,6 +128,19 @@ describe("a slow term ends early", () => {
     expect(termsOf(net)).toEqual(["0: 2"]);
   });
 
+  test("if the primary proposes the slots of a timer, but ignores the request that renews a lease", () => {
+    const b = backup(DEFAULTS);
+    b.step({ type: "due", atMs: WALL_MS });
+    b.request("renewal");
+    const complaints = upTo(4).map((seq) => {
+      decideSlot(b, 3, 0, seq, makeBatch(EPOCH, WALL_MS, []));
+      b.step({ type: "tick", wallMs: WALL_MS, monotonicMs: 1_000 * (seq - 1) });
+      return b.status().complaint?.code;
+    });
+    // The ticks are one second apart.
+    expect(complaints.indexOf("ROTATION")).toBe(1);
+  });
+
   test("for only f primaries of a cycle, and from the second cycle on for the slowest", () => {
     const net = cluster(({ from, message }) => (message.type === "pre-prepare" && [1, 8, 1, 40][from]) || 1);
     serve(net, 64);
