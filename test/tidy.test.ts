@@ -449,6 +449,11 @@ describe("tidy", () => {
     expect(wrong).toEqual([]);
   });
 
+  test("no file takes a path from a URL's pathname, which spells a space as %20", () => {
+    const asPath = /import\.meta\.(?:url|resolve\([^()]*\)),?\s*\)\s*\.pathname/;
+    expect([...sources, ...tests].filter((path) => asPath.test(text(path))).map(name)).toEqual([]);
+  });
+
   test("only the verifier casts a value to an accepted answer", () => {
     const casting = sources.filter((path) => /\bas (Accepted<|AgreedBlock\b)/.test(text(path)));
     expect(casting.map(name)).toEqual(["packages/client/src/verify/verifier.ts"]);

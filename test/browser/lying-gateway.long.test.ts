@@ -1,4 +1,5 @@
 /** Compares the explorer's ticks and claims in Chromium with a gateway that changes its answers. */
+import { readFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type { BlockPage, Movement, Movements } from "../../apps/ledger/src/gateway/api.ts";
@@ -87,6 +88,24 @@ describe.runIf(chromium !== undefined)("with a lying gateway", () => {
     );
     await page.getByText("leave 4.00 EUR of the proven balance unexplained").waitFor();
     expect(await page.locator("main").innerText()).not.toContain("adds up");
+  });
+
+  test("a saved statement has every line, although the gateway hands out short pages", async () => {
+    const page = await open("accounts/shop", "summary", (answer) => answer);
+    await page.route("**/statement?*", (route) =>
+      route.continue({
+        url: route
+          .request()
+          .url()
+          .replace(/limit=\d+/, "limit=1"),
+      }),
+    );
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("button", { name: "Save as CSV" }).click(),
+    ]);
+    const amounts = readFileSync(await download.path(), "utf8").match(/[\d.]+(?=,EUR,)/g);
+    expect(amounts?.toSorted()).toEqual(["1.00", "2.00", "4.00"]);
   });
 
   test("a block's row gets no tick with a false hash or count", async () => {

@@ -54,11 +54,13 @@ async function silentClient(url: string): Promise<Socket> {
   return socket;
 }
 
-test("every TLS listener disconnects a silent client", BEFORE_NODE, async () => {
+test("every TLS listener disconnects a silent client, which then cannot keep it open", BEFORE_NODE, async () => {
   const waits = TLS_LISTENERS.map(async ([, open]) => {
     const listener = await open();
     onTestFinished(() => listener.close());
     await once((await silentClient(listener.url)).resume(), "end");
+    // The client has not closed its own half of the connection.
+    await listener.close();
   });
   await Promise.all(waits);
 });

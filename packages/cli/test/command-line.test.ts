@@ -256,6 +256,11 @@ test("a new project's dependency names the source from which narses was installe
   };
   for (const source of ["file:../n.tgz", "../n.tgz", path("n.tgz")])
     expect(declared(source)).toBe(`file:${path("n.tgz")}`);
+  // pnpm keeps the package in a folder of its own, below the project's node_modules.
+  const stored = join(modules, ".pnpm/narses@file+n.tgz/node_modules/narses");
+  mkdirSync(stored, { recursive: true });
+  writeFileSync(join(stored, "package.json"), '{ "name": "narses" }');
+  expect(installable(stored)).toBe(`file:${path("n.tgz")}`);
   writeFileSync(path("package.json"), '{ "dependencies": { "narses": "file:foreign.tgz" } }');
   onTestFinished(() => rmSync(path("package.json")));
   expect(declared("^0.2.0")).toBe(`file:${join(modules, "narses")}`);

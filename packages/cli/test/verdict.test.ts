@@ -2,6 +2,7 @@
 import { DEFAULT_PARAMETERS, type ClusterConfig, type EngineName } from "@narses/core";
 import { expect, test } from "vitest";
 import { testCluster } from "../../execution/test/support/cluster.ts";
+import { healthOf } from "../../admin/src/cluster/health.ts";
 import type { ReplicaState } from "../../admin/src/cluster/replica-report.ts";
 import { verdictOf, type Verdict } from "../src/cluster/verdict.ts";
 
@@ -23,14 +24,16 @@ const WORKING: ReplicaState = {
   voters: [0, 1, 2, 3],
 };
 
+const reportsOf = (states: readonly Partial<ReplicaState>[]) =>
+  states.map((state, replica) => ({ replica, status: { ...WORKING, ...state }, problem: undefined }));
+
 function verdict(states: readonly Partial<ReplicaState>[], engine?: EngineName): Promise<Verdict> {
   const cluster: ClusterConfig = {
     ...testCluster(4).cluster,
     ...(engine !== undefined && { engine, f: 0 }),
     parameters: DEFAULT_PARAMETERS,
   };
-  const reports = states.map((state, replica) => ({ replica, status: { ...WORKING, ...state }, problem: undefined }));
-  return verdictOf(reports, cluster, { name: "narses", operation: "operation", directory: "." });
+  return verdictOf(reportsOf(states), cluster, { name: "narses", operation: "operation", directory: "." });
 }
 
 const containing = (healthy: boolean, text: string): Verdict => ({
@@ -45,6 +48,13 @@ test.each([
 ])("a replica that is %s does not count as a voter", async (_, state) => {
   expect(await verdict([{}, {}, {}, state])).toEqual(containing(true, "all replicas answer, 3 of 4 vote"));
   expect(await verdict([{}, {}, state, state])).toEqual(containing(false, "2 of 4 replicas vote, 3 are needed"));
+});
+
+test("replicas that all vote are not healthy if their blocks differ, although their states are equal", async () => {
+  const states = [{}, {}, { block: "another" }, { block: "another" }];
+  expect(await verdict(states)).toMatchObject({ healthy: false });
+  const health = healthOf(reportsOf(states), testCluster(4).cluster);
+  expect(health).toMatchObject({ healthy: false, ordering: true, divergedAt: WORKING.seq });
 });
 
 test("a rotation does not change the verdict, but another view change does", async () => {
