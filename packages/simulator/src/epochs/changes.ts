@@ -101,8 +101,11 @@ export class Changes {
     this.options = options;
   }
 
-  /** Submits a random reconfiguration, if the draw finds one that the cluster can tolerate. */
-  propose(random: Random): void {
+  /**
+   * Submits a random reconfiguration, if the draw finds one that the cluster can tolerate.
+   * @param leaver the id of a founder that is replaced before anything else changes, if that is possible.
+   */
+  propose(random: Random, leaver?: number): void {
     const {
       world,
       options: { rosters, clusterId, cryptography, appVersion },
@@ -110,7 +113,10 @@ export class Changes {
     const { current } = world.book;
     const { features, upgrade } = world.plan;
     const upgrades = upgrade === true || isOn(features, "upgrade", current.number + 1);
-    const drawn = drawAgain(() => drawChange(random, current, draftLimits(world, this.options.drawParameters, true)));
+    const limits = draftLimits(world, this.options.drawParameters, true);
+    const isLeaverPresent = leaver !== undefined && current.members[leaver] === firstKey(leaver);
+    const exchange = isLeaverPresent ? drawChange(random, current, limits, leaver) : undefined;
+    const drawn = exchange ?? drawAgain(() => drawChange(random, current, limits));
     const unchanged: Draft = { ...current, kind: "other parameters", newMemberIds: [] };
     const draft = drawn ?? (upgrades ? unchanged : undefined);
     if (draft === undefined) return;

@@ -59,14 +59,19 @@ function drawSize(random: Random, kind: ChangeKind, n: number): number {
 const range = (from: number, to: number): number[] =>
   Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i);
 
-/** Draws one reconfiguration. Returns undefined if the drawn one is not possible now. */
+/**
+ * Draws one reconfiguration. Returns undefined if the drawn one is not possible now.
+ * @param exchanged the id of a replica that the reconfiguration must replace.
+ */
 export function drawChange(
   random: Random,
   { quorums: now, parameters }: EpochRules,
   limits: DraftLimits,
+  exchanged?: number,
 ): Draft | undefined {
-  const kind = random.pick<ChangeKind>(limits.largeSteps ? [...CHANGE_KINDS, ...LARGE_KINDS] : CHANGE_KINDS);
-  const memberId = random.int(0, now.n - 1);
+  const kinds = limits.largeSteps ? [...CHANGE_KINDS, ...LARGE_KINDS] : CHANGE_KINDS;
+  const kind = exchanged === undefined ? random.pick<ChangeKind>(kinds) : "a replica is exchanged";
+  const memberId = exchanged ?? random.int(0, now.n - 1);
   const n = drawSize(random, kind, now.n);
   if (n < 1 || n > limits.replicasMax) return undefined;
   // A cluster that tolerates fewer faults than its size allows keeps it that way.

@@ -1,4 +1,4 @@
-/** Mutants of the rules that keep the history. The first two behave like release 0.5. */
+/** Mutants of the rules that keep the history. The first three behave like release 0.5. */
 import { edit, type Mutation } from "./mutation.ts";
 
 const PRUNING = {
@@ -35,6 +35,11 @@ export const HISTORY_MUTATIONS: readonly Mutation[] = [
     ...PRUNING,
     name: "history: a state transfer drops blocks without a certificate",
     edits: [edit("runtime/src/transfer/transfer.ts", "if (blocks.discard === undefined) return", "return")],
+  },
+  {
+    ...PRUNING,
+    name: "history: a replica leaves without handing its blocks over",
+    edits: [edit("runtime/src/epochs/epoch-manager.ts", "instance.core.offer,", "undefined,")],
   },
   {
     ...PRUNING,

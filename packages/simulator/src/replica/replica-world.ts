@@ -188,7 +188,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   }
 
   changeCluster(random: Random): void {
-    this.changes.propose(random);
+    this.changes.propose(random, this.retention?.loneKeeper);
   }
 
   partsOf(epochs: Epochs, node: ReplicaNode): ReturnType<ReplicaNodeWorld<ReplicaNode>["partsOf"]> {

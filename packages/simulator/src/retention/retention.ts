@@ -4,6 +4,7 @@ import { ARCHIVED_CALL, archiveSigningInput } from "@narses/client/internal";
 import type { KeepBlocks } from "@narses/runtime";
 import { encodePayload } from "@narses/wire";
 import type { Random } from "../base/random.ts";
+import { firstKey } from "../epochs/changes.ts";
 import { restart } from "../faults/crashes.ts";
 import type { ClusterSetup } from "../replica/cluster-setup.ts";
 import type { ReplicaNode } from "../replica/replica-node.ts";
@@ -12,10 +13,16 @@ import type { World } from "../world.ts";
 export const DAY_MS = 86_400_000;
 const ARCHIVE_MEAN_US = 300_000;
 const ABSENCES_MAX = 4;
+const LONE_KEEPER_PROBABILITY = 0.25;
 
 export class Retention {
   /** The highest block that the archive has reported. */
   archived: number;
+  /**
+   * In some runs, this founder alone keeps all blocks, and a machine that keeps all blocks replaces it. Independent
+   * draws hardly ever remove the only holder of a block.
+   */
+  readonly loneKeeper: number | undefined;
   private readonly world: World;
   private readonly setup: ClusterSetup;
   private readonly random: Random;
@@ -27,17 +34,22 @@ export class Retention {
     this.setup = setup;
     this.random = world.random.split("retention");
     this.archiveKey = setup.cryptography.signingKey("archive");
+    const hasLoneKeeper = this.random.split("keepers").chance(LONE_KEEPER_PROBABILITY);
+    this.loneKeeper = hasLoneKeeper ? world.plan.quorums.n - 1 : undefined;
     this.archived = world.plan.age?.slot ?? 0;
     this.archiveLater();
     if (world.plan.faults !== "none") this.planAbsences();
   }
 
   settingOf(node: ReplicaNode): KeepBlocks | undefined {
-    if (!this.settings.has(node)) this.settings.set(node, this.draw(this.random.split(node.name)));
+    if (!this.settings.has(node)) this.settings.set(node, this.draw(node));
     return this.settings.get(node);
   }
 
-  private draw(random: Random): KeepBlocks | undefined {
+  private draw({ id, name, options }: ReplicaNode): KeepBlocks | undefined {
+    if (this.loneKeeper !== undefined)
+      return id !== this.loneKeeper && options.key === firstKey(id) ? { blocks: 1 } : undefined;
+    const random = this.random.split(name);
     const days = random.pick([200, 1_000, 90 * DAY_MS]) / DAY_MS;
     const keep = random.pick([undefined, { blocks: random.int(1, 40) }, { days }, { days }]);
     return keep !== undefined && random.chance(0.3) ? { ...keep, archive: toHex(this.archiveKey.publicKey) } : keep;
