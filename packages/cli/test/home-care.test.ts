@@ -58,6 +58,13 @@ test.each([
   await expect(site.start(HOME)).rejects.toHaveProperty("code");
 });
 
+test("start leaves no listener behind that would hide the rejections of its process", async () => {
+  const listeners = process.listeners("unhandledRejection");
+  remove("data");
+  await site.expectOutput(`start --home @${HOME} --app @app.mjs --log-file @log`, 3, /data/);
+  expect(process.listeners("unhandledRejection")).toEqual(listeners);
+});
+
 test("the data keeps the format of release 0.3 until a new parameter is switched on", async () => {
   const format = () => readFileSync(inHome("data/superblock")).readUInt32BE(4);
   rmSync(site.path("old"), { recursive: true });

@@ -1,7 +1,7 @@
 /** `start`: runs one replica until SIGTERM. */
 import { once } from "node:events";
 import { Option, type Command } from "commander";
-import { assert, NarsesError } from "@narses/core";
+import { assert, NarsesError, type Logger } from "@narses/core";
 import type { ReplicaOptions, RunningReplica } from "@narses/host";
 import type { ReplicaStatus } from "@narses/runtime";
 import { untilCaughtUp } from "../cluster/catch-up.ts";
@@ -72,6 +72,24 @@ function adminOptionsOf(flags: StartFlags): Pick<ReplicaOptions, "admin" | "admi
   return { ...plain, adminTls: { cert, key, ca } };
 }
 
+/**
+ * A state machine may leave a rejected promise behind. Exiting for that would stop every replica, and again after each
+ * restart. The listener ends with `run`, because it would hide the rejections of a program that runs on.
+ */
+async function loggingRejections<T>(logger: Logger, run: () => Promise<T>): Promise<T> {
+  const onRejection = (reason: unknown): void =>
+    logger.error(
+      { stack: String((reason instanceof Error ? reason.stack : undefined) ?? reason) },
+      UNHANDLED_REJECTION,
+    );
+  process.on("unhandledRejection", onRejection);
+  try {
+    return await run();
+  } finally {
+    process.off("unhandledRejection", onRejection);
+  }
+}
+
 async function start(context: CommandContext, flags: StartFlags, product: Product): Promise<Exit> {
   requireHome(flags.home);
   const admin = adminOptionsOf(flags);
@@ -91,44 +109,38 @@ async function start(context: CommandContext, flags: StartFlags, product: Produc
   const destination = openLogDestination(flags.logFile ?? process.stderr.fd);
   const logger = createPinoLogger({ level: flags.logLevel }, destination);
   tuneProcess();
-  // A state machine may leave a rejected promise behind. Exiting for that would stop every replica, and again after
-  // each restart.
-  process.on("unhandledRejection", (reason) =>
-    logger.error(
-      { stack: String((reason instanceof Error ? reason.stack : undefined) ?? reason) },
-      UNHANDLED_REJECTION,
-    ),
-  );
-  const tracer = await tracerFromEnvironment(context.env, (problem) => logger.warn({}, problem));
-  const replica = await startReplica({
-    home: flags.home,
-    app,
-    logger,
-    signal: context.signal,
-    ...(passphrase === undefined ? {} : { passphrase }),
-    ...(flags.guard === true
-      ? { guard: product.loadApp === undefined ? true : { fresh: await product.loadApp() } }
-      : {}),
-    ...(flags.rejoin === true ? { rejoin: true } : {}),
-    ...(flags.trustSurvivors === true ? { trustSurvivors: true } : {}),
-    ...(flags.retryOperation === true ? { retryOperation: true } : {}),
-    ...admin,
-    ...(flags.cacheMib === undefined ? {} : { cacheBytes: flags.cacheMib * 2 ** 20 }),
-    ...(product.keepBlocksByDefault === undefined ? {} : { keepBlocksByDefault: product.keepBlocksByDefault }),
-    ...(flags.trace === true ? { trace: true } : {}),
-    ...(tracer === undefined ? {} : { tracer }),
-  }).catch((error: unknown) => {
-    if (mayIdle && error instanceof NarsesError && error.data["retired"] === true) return;
-    if (error !== context.signal.reason) throw error; // Otherwise a joining replica was stopped while it waited.
+  return loggingRejections(logger, async () => {
+    const tracer = await tracerFromEnvironment(context.env, (problem) => logger.warn({}, problem));
+    const replica = await startReplica({
+      home: flags.home,
+      app,
+      logger,
+      signal: context.signal,
+      ...(passphrase === undefined ? {} : { passphrase }),
+      ...(flags.guard === true
+        ? { guard: product.loadApp === undefined ? true : { fresh: await product.loadApp() } }
+        : {}),
+      ...(flags.rejoin === true ? { rejoin: true } : {}),
+      ...(flags.trustSurvivors === true ? { trustSurvivors: true } : {}),
+      ...(flags.retryOperation === true ? { retryOperation: true } : {}),
+      ...admin,
+      ...(flags.cacheMib === undefined ? {} : { cacheBytes: flags.cacheMib * 2 ** 20 }),
+      ...(product.keepBlocksByDefault === undefined ? {} : { keepBlocksByDefault: product.keepBlocksByDefault }),
+      ...(flags.trace === true ? { trace: true } : {}),
+      ...(tracer === undefined ? {} : { tracer }),
+    }).catch((error: unknown) => {
+      if (mayIdle && error instanceof NarsesError && error.data["retired"] === true) return;
+      if (error !== context.signal.reason) throw error; // Otherwise a joining replica was stopped while it waited.
+    });
+    const failure = replica && (await serve(context, replica, flags, product));
+    // A replica ends without a failure and without a signal only when it has been removed.
+    if (mayIdle && failure === undefined && !context.signal.aborted)
+      await idleAsRetired({ home: flags.home, ...admin }, logger, context.signal);
+    await tracer?.close();
+    destination.end();
+    if (failure instanceof Error) throw failure;
+    return EXIT.ok;
   });
-  const failure = replica && (await serve(context, replica, flags, product));
-  // A replica ends without a failure and without a signal only when it has been removed.
-  if (mayIdle && failure === undefined && !context.signal.aborted)
-    await idleAsRetired({ home: flags.home, ...admin }, logger, context.signal);
-  await tracer?.close();
-  destination.end();
-  if (failure instanceof Error) throw failure;
-  return EXIT.ok;
 }
 
 /** Serves until the replica stops. Returns the failure that stopped it, or undefined after a signal. */
