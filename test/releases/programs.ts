@@ -55,9 +55,24 @@ export async function open(text) {
 
 export type Open = (clusterFileText: string) => Promise<AppClient>;
 
+/**
+ * Each copy of libp2p adds two listeners to `node:cluster` for good. A test loads the clients of all releases into one
+ * process, so each gets its own stand-in for that module, as it would in a process of its own.
+ */
+const OWN_CLUSTER: Plugin = {
+  name: "own cluster",
+  setup(context) {
+    context.onResolve({ filter: /^node:cluster$/ }, ({ path }) => ({ path, namespace: "own" }));
+    context.onLoad({ filter: /^/, namespace: "own" }, () => ({
+      contents: `import { EventEmitter } from "node:events";
+        export default Object.assign(new EventEmitter(), { isPrimary: true });`,
+    }));
+  },
+};
+
 export async function clientOf(release: OldRelease | "0.7", folder: string): Promise<Open> {
   const tree = release === "0.7" ? ROOT : install(release, folder);
-  return (await bundle(CLIENT, tree, join(folder, "client.mjs"))).open;
+  return (await bundle(CLIENT, tree, join(folder, "client.mjs"), [OWN_CLUSTER])).open;
 }
 
 const LEDGER_CLIENTS = `
