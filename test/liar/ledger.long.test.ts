@@ -2,9 +2,12 @@
 import { hasher } from "@narses/crypto";
 import { createLedger } from "@narses/ledger";
 import { codecOf, type Application } from "narses";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { Digest } from "narses";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { proveBlock, provenOutcome, proveResults, toBase64, toBytes } from "../../apps/ledger/explorer/proofs.ts";
+import { openConnection } from "../../apps/ledger/src/cli/connection.ts";
 import { runCommandLine } from "../../apps/ledger/src/cli/program.ts";
+import { blocksBackwards } from "../../apps/ledger/src/postings/chain.ts";
 import { contentsOf } from "../../apps/ledger/src/gateway/contents.ts";
 import { LIES, TRUE } from "./forgeries.ts";
 import { GrownCluster, PARAMETERS } from "./grown-cluster.ts";
@@ -20,6 +23,12 @@ const payment = (left: string) => ({
   amount: (100 - Number(left)).toFixed(2),
   idempotencyKey: "first",
 });
+
+async function collect<T>(items: AsyncIterable<T>): Promise<readonly T[]> {
+  const all: T[] = [];
+  for await (const item of items) all.push(item);
+  return all;
+}
 
 const site = new GrownCluster();
 let scene: Scene;
@@ -38,6 +47,18 @@ afterAll(() => site.close());
 
 describe.each(Object.entries(LEDGER_READERS))("%s", (_name, [calls, check]) => {
   test.each(LIES)("is not deceived by %s", (lie) => site.deceive(lie, calls.split(" "), () => check(scene)));
+});
+
+// The liar changes a balance in a result, which neither a statement nor a journal shows. So their cases above would
+// pass even if nothing verified the blocks.
+test.each(LIES)("the blocks behind a statement or a journal are the true ones, despite %s", async (lie) => {
+  const connection = await openConnection({ dir: site.path("old"), timeout: 60 });
+  onTestFinished(() => connection.close());
+  const truth = await collect(site.client.blocks({ from: 1, to: 4 }));
+  const walk = { first: 1, last: 4, hash: truth[3]?.hash as Digest, signal: new AbortController().signal };
+  await site.deceive(lie, ["block"], async () => {
+    expect(truth).toMatchObject((await collect(blocksBackwards(connection, walk))).toReversed());
+  });
 });
 
 test("a statement shows a payment once, although the primary has ordered its bundle twice", async () => {
