@@ -2,7 +2,7 @@
 import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import { startTests, type Task, type Test } from "@vitest/runner";
-import { getTasks, getTests } from "@vitest/runner/utils";
+import { getTasks, getTestName, getTests } from "@vitest/runner/utils";
 import fc from "fast-check";
 import { TestRunner, vi } from "vitest";
 import { Probe, PROBE_GLOBAL } from "./probe.ts";
@@ -11,6 +11,8 @@ export interface Trial {
   readonly file: string;
   /** The positions of the tests to run. Without them, all tests of the file run. */
   readonly tests?: readonly number[] | undefined;
+  /** If there are any, only the tests whose full title contains one of them run. `%s` and `%i` match any text. */
+  readonly titles?: readonly string[];
   readonly mutant?: string;
   readonly callsMax?: number;
 }
@@ -32,6 +34,9 @@ Object.assign(globalThis, { [PROBE_GLOBAL]: probe });
 fc.configureGlobal({ seed: 1, endOnFailure: true });
 
 const hasFailed = (task: Task): boolean => task.result?.state === "fail" && task.result.errors !== undefined;
+
+const hasTitle = (test: Test, title: string): boolean =>
+  title.split(/%[si]/).every((part) => getTestName(test, " ").includes(part));
 
 export default class TrialRunner extends TestRunner {
   #isServing = false;
@@ -74,13 +79,16 @@ export default class TrialRunner extends TestRunner {
     super.onAfterRunTask(test);
   }
 
-  async #try({ file, tests: chosen, mutant, callsMax = Infinity }: Trial): Promise<Outcome> {
+  async #try({ file, tests: chosen, titles = [], mutant, callsMax = Infinity }: Trial): Promise<Outcome> {
     this.#hasFailed = false;
     this.#reachedBy = new Map();
     this.#reachedOutside = new Set();
     Object.assign(probe, { active: mutant, reached: this.#reachedOutside, calls: 0, callsLeft: callsMax });
     const onCollected = (files: Task[]): void => {
-      for (const [i, test] of getTests(files).entries()) if (chosen?.includes(i) === false) test.mode = "skip";
+      for (const [i, test] of getTests(files).entries()) {
+        const isNamed = titles.length === 0 || titles.some((title) => hasTitle(test, title));
+        if (!isNamed || chosen?.includes(i) === false) test.mode = "skip";
+      }
     };
     const files = await startTests([file], Object.assign(this, { onCollected }));
     Object.assign(probe, { active: undefined, callsLeft: Infinity });

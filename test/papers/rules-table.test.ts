@@ -1,66 +1,46 @@
-/** Checks that every file and test that the rule tables of test/papers/pbft-rules.md name exists. */
+/** Checks that the tables of pbft-rules.md match the code. `test/docs/pbft-rules.long.test.ts` breaks each rule. */
 import { existsSync, readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { actionsOf } from "../../packages/simulator/src/model/spec.ts";
+import { sourcesWithMutants } from "../mutation/claims.ts";
+import { ROOT } from "../mutation/targets.ts";
+import { RULE_MUTANTS } from "./rule-mutants.ts";
+import { PAGE, RULE_CLAIMS, RULES, type Named } from "./rules.ts";
 
-const root = fileURLToPath(new URL("../..", import.meta.url));
-const page = readFileSync(`${root}test/papers/pbft-rules.md`, "utf8");
-const at = (path: string): string =>
-  `${root}${path.startsWith("test/") || path.startsWith("apps/") ? "" : "packages/"}${path}`;
-
-interface Rule {
-  readonly id: string;
-  readonly held: string;
-  readonly tests: string;
-}
-const rules: readonly Rule[] = page.split("\n").flatMap((line) => {
-  const cells = line.split(" | ").map((cell) => cell.replace(/^\| | \|$/g, ""));
-  const [id, , held, tests] = cells;
-  return id !== undefined && /^[A-Z]\d+$/.test(id) ? [{ id, held: held ?? "", tests: tests ?? "" }] : [];
-});
-
-/** Returns the files that a cell names. Each quoted title belongs to the path before it. */
-function named(cell: string): readonly { readonly path: string; readonly titles: readonly string[] }[] {
-  return cell.split(/(?=`[\w./-]+\.ts`)/).flatMap((part) => {
-    const path = /^`([\w./-]+\.ts)`/.exec(part)?.[1];
-    return path === undefined ? [] : [{ path, titles: [...part.matchAll(/"([^"]+)"/g)].map((m) => m[1] as string) }];
-  });
-}
+const BUILT = RULES.filter(({ isBuilt }) => isBuilt);
+const exists = ({ path }: Named): boolean => existsSync(join(ROOT, path));
 
 describe("the rule table of pbft-rules.md", () => {
   test("each rule has a unique id, and either names its code and tests or is marked as not built", () => {
-    expect(rules.length).toBeGreaterThan(60);
-    expect(new Set(rules.map((r) => r.id)).size).toBe(rules.length);
-    const loose = rules.filter(({ held, tests }) =>
-      held === "–" ? !tests.startsWith("not built: ") : named(held).length === 0 || named(tests).length === 0,
-    );
-    expect(loose.map((r) => r.id)).toEqual([]);
+    expect(new Set(RULES.map(({ id }) => id)).size).toBe(RULES.length);
+    expect(BUILT.filter(({ code, tests }) => code.length === 0 || tests.length === 0)).toEqual([]);
   });
 
   test("it names every guard of the model", () => {
     const guards = [...actionsOf().values()].flatMap((action) => action.guards.map(([name]) => name));
-    expect(guards.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
+    expect(guards.filter((name) => !PAGE.includes(`\`${name}\``))).toEqual([]);
   });
 
   test("every file it names exists", () => {
-    const missing = rules.flatMap(({ id, held, tests }) =>
-      [...named(held), ...named(tests)].filter(({ path }) => !existsSync(at(path))).map(({ path }) => `${id}: ${path}`),
+    expect(RULES.flatMap(({ code, tests }) => [...code, ...tests]).filter((file) => !exists(file))).toEqual([]);
+  });
+
+  test("every test it names is in that file", () => {
+    const missing = RULES.flatMap(({ id, tests }) =>
+      tests.filter(exists).flatMap(({ path, titles }) => {
+        const text = readFileSync(join(ROOT, path), "utf8");
+        return titles.filter((title) => !text.includes(title)).map((title) => `${id}: ${path} has no test "${title}"`);
+      }),
     );
     expect(missing).toEqual([]);
   });
 
-  test("every test it names is in that file", () => {
-    const missing = rules.flatMap(({ id, tests }) =>
-      named(tests)
-        .filter(({ path }) => existsSync(at(path)))
-        .flatMap(({ path, titles }) => {
-          const text = readFileSync(at(path), "utf8");
-          return titles
-            .filter((title) => !text.includes(title))
-            .map((title) => `${id}: ${path} has no test "${title}"`);
-        }),
-    );
-    expect(missing).toEqual([]);
+  test("each rule has a mutant that fits the sources, or a twin of the model, which is a mutant too", () => {
+    const hasTwin = ({ path }: Named): boolean => path.endsWith("/model-twins.test.ts");
+    const needing = BUILT.filter(({ id, tests }) => !(id.startsWith("G") && tests.some(hasTwin))).map(({ id }) => id);
+    // D14 repeats D6 and D7 with real processes, which load no mutant.
+    expect([...Object.keys(RULE_MUTANTS), "D14"].sort()).toEqual(needing.sort());
+    expect(() => sourcesWithMutants(RULE_CLAIMS)).not.toThrow();
   });
 });
