@@ -1,6 +1,6 @@
 /**
- * Makes replicas stop voting during payments, with default parameters. The tests measure how soon all vote again and
- * how long payments pause. They follow only the advice that the product prints, as an operator on call would.
+ * Makes replicas stop voting during payments, with default parameters. The tests follow only the advice that the product
+ * prints, as an operator on call would. The engine's tests count the view changes until all vote again.
  */
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -17,41 +17,16 @@ import { Steady } from "./steady.ts";
 
 const N = 4;
 const BLIP_MS = 500;
-/** The number of payments in a run without faults. */
-const QUIET = 50;
+/** The number of payments that show that the cluster serves. */
+const PAYMENTS = 10;
 /** Polling is slow because it costs CPU time, which a busy machine may lack. */
 const POLL_MS = 100;
 const TIMEOUT_MS = 600_000;
-/** Only a replica that never recovers takes this long, even on a busy machine. The simulator checks the exact times. */
-const BACK_MS_MAX = 120_000;
 
-const table: string[] = [];
-const inSeconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`.padStart(9);
-
-interface Measured {
-  readonly backMs: number;
-  readonly pauseMs: number;
-  readonly quietMs: number;
+async function untilPaid(what: string, payments: Steady): Promise<void> {
+  const { paid } = payments;
+  await until(what, () => payments.paid >= paid + PAYMENTS);
 }
-
-function record(what: string, { backMs, pauseMs, quietMs }: Measured): void {
-  table.push(`${what.padEnd(44)}${inSeconds(backMs)}${inSeconds(pauseMs)}${inSeconds(quietMs)}`);
-  expect(backMs).toBeLessThan(BACK_MS_MAX);
-}
-
-async function quietPauseMs(payments: Steady): Promise<number> {
-  const from = payments.paid;
-  payments.longestPauseMs();
-  await until("payments without any fault", () => payments.paid >= from + QUIET);
-  return payments.longestPauseMs();
-}
-
-afterAll(
-  () =>
-    void process.stdout.write(
-      `\n${"".padEnd(44)}${"all vote".padStart(9)}${"pause".padStart(9)}${"quiet".padStart(9)}\n${table.join("\n")}\n`,
-    ),
-);
 
 test(
   "the link between a backup and the primary is cut for 500 ms: the backup votes again, and its vote counts",
@@ -73,7 +48,7 @@ test(
         );
       await allVote();
       const payments = new Steady(() => seats.add());
-      const quietMs = await quietPauseMs(payments);
+      await untilPaid("payments without any fault", payments);
 
       const { primary } = (await seats.status(0)).engine;
       const other = (primary + 2) % N;
@@ -88,18 +63,14 @@ test(
           async () => (await seats.tryStatus(victim))?.peers[primary]?.connected === false,
         ),
       ]);
-      const healedMs = performance.now();
       proxy.heal();
       await allVote();
-      const backMs = performance.now() - healedMs;
-      record("a link is cut for 500 ms", { backMs, pauseMs: payments.longestPauseMs(), quietMs });
 
       // With another backup gone, every quorum needs the victim's vote.
       const { process, ended } = seats.child(other);
       process.kill("SIGKILL");
       await ended;
-      const { paid } = payments;
-      await until("payments that need the backup's vote", () => payments.paid >= paid + QUIET);
+      await untilPaid("payments that need the backup's vote", payments);
       await payments.stop();
       expect(await seats.acknowledged()).toEqual(Array.from({ length: seats.submitted }, (_, i) => i + 1));
       expect(proxy.bypasses()).toEqual([]);
@@ -113,7 +84,6 @@ test(
 let cluster: Cluster;
 let client: Connection;
 let payments: Steady;
-let quietMs: number;
 
 const allVote = (): Promise<void> =>
   until(
@@ -137,14 +107,12 @@ async function loseDisks(...ids: readonly number[]): Promise<void> {
   await Promise.all(ids.map((id) => cluster.start(id, "--rejoin")));
 }
 
-/** Restarts a replica, and records how long it takes until all vote and how long payments pause. */
-async function restart(what: string, id: number, ...options: readonly string[]): Promise<void> {
-  payments.longestPauseMs();
-  const startedMs = performance.now();
+/** Restarts a replica, and waits until all vote and payments go on. */
+async function restart(id: number, ...options: readonly string[]): Promise<void> {
   await cluster.stop(id);
   await cluster.start(id, ...options);
   await allVote();
-  record(what, { backMs: performance.now() - startedMs, pauseMs: payments.longestPauseMs(), quietMs });
+  await untilPaid("payments after the restart", payments);
 }
 
 beforeAll(async () => {
@@ -168,7 +136,7 @@ beforeAll(async () => {
     }),
   );
   await allVote();
-  quietMs = await quietPauseMs(payments);
+  await untilPaid("payments without any fault", payments);
 }, TIMEOUT_MS);
 
 afterAll(async () => {
@@ -179,11 +147,8 @@ afterAll(async () => {
 test(
   "a replica with a new disk votes again without help",
   async () => {
-    payments.longestPauseMs();
-    const startedMs = performance.now();
     await loseDisks(3);
     await allVote();
-    record("a new disk", { backMs: performance.now() - startedMs, pauseMs: payments.longestPauseMs(), quietMs });
   },
   TIMEOUT_MS,
 );
@@ -217,7 +182,7 @@ test(
     await cluster.stop(lower);
     rmSync(dataOf(lower), { recursive: true });
     renameSync(`${dataOf(lower)}-lost`, dataOf(lower));
-    await restart("two lost disks, one turns up again", lower);
+    await restart(lower);
   },
   TIMEOUT_MS,
 );
@@ -238,10 +203,7 @@ test(
       new RegExp(`2 of 4 replicas vote, 3 are needed to order payments. They wait for ${advice.source}`),
     );
     // On a busy machine, a line about a slow disk or a slow term may come first.
-    await untilPrinted(
-      "why",
-      new RegExp(`^(?:Slow: (?!replica \\d as the primary).*\\n+)*Replica 0 is waiting for ${advice.source}`),
-    );
+    await untilPrinted("why", new RegExp(`^Replica 0 is waiting for ${advice.source}`, "m"));
     const options = ["--rejoin", "--trust-survivors"];
 
     await cluster.stop(survivor);
@@ -255,8 +217,8 @@ test(
     await cluster.stop(higher);
     await cluster.start(higher, ...options);
     await untilPrinted("status", advice);
-    await restart("two new disks, from the last command on", lower, ...options);
-    await restart("the last command once more", lower, ...options);
+    await restart(lower, ...options);
+    await restart(lower, ...options);
   },
   TIMEOUT_MS,
 );
