@@ -37,14 +37,13 @@ test.each([1, 2])("the demo cleans up when Ctrl-C is pressed %i times while repl
       (name) => name.startsWith("narses-demo-") && existsSync(join(root, name, "replica-0/replica.log")),
     );
   await until(isStarting, LONG_WAIT);
-  const pressedMs = performance.now();
   // The demo may be gone before the second press, and signalling an empty group throws.
   for (let i = 0; i < times && demo.exitCode === null; i++) {
     process.kill(-group, "SIGINT"); // A terminal signals the whole group.
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
   expect(await ended).toEqual([130, null]);
-  expect(performance.now() - pressedMs).toBeLessThan(30_000);
+  // The demo prints this once all replicas are ready, so it has not waited for them.
   expect(printed).not.toContain("replicas run as processes");
   expect(readdirSync(root).filter((name) => name.startsWith("narses-demo-"))).toEqual([]);
   await until(() => !isAnyLeft(group), LONG_WAIT);

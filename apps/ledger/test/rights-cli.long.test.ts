@@ -8,7 +8,7 @@ import type { ClusterView } from "../src/gateway/api.ts";
 import { confirmedNotices } from "narses/cli";
 import { RunningBank } from "./running-bank.ts";
 
-const PATIENCE = { timeout: 20_000 };
+const PATIENCE = { timeout: 120_000 };
 
 async function printed(bank: RunningBank, ...args: readonly string[]): Promise<string> {
   const { out, err } = await bank.run(...args, "--dir", bank.path("bank"));

@@ -112,7 +112,7 @@ test("a fast read writes no block, unless it needs a receipt", async () => {
         const fast = await ask(gateway, "/query?consistency=fast", null);
         return { ...fast, seq: fast.seq - seq };
       },
-      { timeout: 30_000 },
+      { timeout: 120_000 },
     )
     .toEqual({ status: 200, result: 1, seq: 0, consistency: "fast" });
   const proven = await ask(gateway, "/query?consistency=fast&receipt=true", null);

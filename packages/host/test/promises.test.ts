@@ -2,7 +2,7 @@
  * An application or a schema that returns a promise must fail at once, identically on every replica. It must not end
  * the process with an unhandled rejection, which vitest would report.
  */
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { defineStateMachine, requestId, seqNum, type StateMachine } from "@narses/core";
 import { decodeResult, encodePayload } from "@narses/wire";
 import { describe, expect, test } from "vitest";
@@ -45,7 +45,7 @@ async function run(
   const decoded = decodeResult(
     runOperation(common, { kind: operation.kind, payloads, from: 0, to: payloads.length, index: 0, bytesMax: 1_000 }),
   );
-  await sleep(20);
+  await nextTurn();
   return { result: decoded.ok ? decoded.value : decoded.rejection, logged: JSON.stringify(logger.lines) };
 }
 
@@ -76,7 +76,7 @@ describe("an operation fails, and the log says why, when", () => {
       logged: expect.stringContaining("Invalid URL"),
     });
     await expect(run(guardDeterminism({ apply: () => book() }))).rejects.toThrow(/a promise/);
-    await sleep(20);
+    await nextTurn();
   });
 });
 
@@ -90,5 +90,5 @@ test("a genesis that rejects asynchronously is refused like one that throws", as
     message: expect.stringContaining("no room") as string,
   });
   expect(() => encodePayload([undefined, book()])).toThrow(/undefined/);
-  await sleep(20);
+  await nextTurn();
 });

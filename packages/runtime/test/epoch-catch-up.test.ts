@@ -3,6 +3,7 @@ import { Epochs } from "@narses/client";
 import { epoch, replicaId, type ClientTransport } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { until } from "../../../test/support/wait.ts";
 import { linkOf, own } from "../../execution/test/support/links.ts";
 import { clusterOf } from "../../execution/test/support/members.ts";
 import { Interrupted } from "../src/base/supervision.ts";
@@ -94,7 +95,7 @@ test("a replica that is interrupted while it catches up stores the link before i
     },
   });
   await manager.start();
-  await expect.poll(() => steps).toContain("open 1");
+  await until("the next epoch is open", () => steps.includes("open 1"));
   await manager.stop();
   expect(steps).toEqual(["open 0", "catch up", "store", "open 1"]);
 });

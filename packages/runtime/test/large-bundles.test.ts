@@ -5,7 +5,7 @@
 import type { Bundle, StateMachine } from "@narses/core";
 import { afterEach, describe, expect, test } from "vitest";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
-import { until } from "../../../test/support/wait.ts";
+import { eventually, until } from "../../../test/support/wait.ts";
 import { InProcess, type TestClient } from "./support/cluster-in-process.ts";
 
 let running: InProcess | undefined;
@@ -121,8 +121,11 @@ describe("large bundles", () => {
     );
     await until("the client has its answer", () => client.answerTo(bundle) !== undefined);
     expect(waited).toContainEqual(expect.stringMatching(/^1 of 1 large bundles that the proposal for slot 1 names/));
+    // A replica drops the proposal of the old view at its next tick.
     for (const id of [1, 2, 3])
-      expect(c.member(id).core.status()).toMatchObject({ proposalsAwaited: [], proposalsAwaitedBytes: 0 });
+      await eventually(() =>
+        expect(c.member(id).core.status()).toMatchObject({ proposalsAwaited: [], proposalsAwaitedBytes: 0 }),
+      );
   });
 
   test("one that no client signed is not prepared, and blames the primary that named it", async () => {

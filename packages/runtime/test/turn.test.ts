@@ -209,7 +209,7 @@ describe("a turn", () => {
     r.loop.input(executed(3));
     r.settle();
     expect(r.inputs.slice(0, 3).map((input) => input.type === "executed" && input.seq)).toEqual([1, 2, 3]);
-    expect(r.transport.sent.length).toBeGreaterThan(0);
+    expect(r.transport.sent).toHaveLength(3); // One frame of votes goes to each peer.
     expect(r.errors).toEqual([]);
   });
 

@@ -94,8 +94,7 @@ describe("staging and install", () => {
     const plan = planOf(donor, staging);
     const pages = await fetchAll(plan, donor, staging);
     expect(new Set(pages).size).toBe(pages.length);
-    expect(pages.length).toBeGreaterThan(0);
-    expect(pages.length).toBeLessThanOrEqual(3);
+    expect(pages).toHaveLength(3); // Three keys differ, each in its own page.
     expect([plan.done, plan.pagesTotal, plan.pagesLeft]).toEqual([true, pages.length, 0]);
     expect(receiver.get("key 3")).toEqual(utf8("old")); // live until the switch
     await staging.install(plan.tree, headerOf(donor), seqNum(1));

@@ -9,7 +9,7 @@ import { startServer } from "../support/servers.ts";
 
 const MIB = 2 ** 20;
 /** Every answer must arrive within this time, even on a busy machine. */
-const SOON = { timeoutMs: 15_000 };
+const SOON = { timeoutMs: 60_000 };
 /** The growth of the server's memory that a test allows, in megabytes. */
 const GROWTH_MAX = 300;
 

@@ -1,7 +1,8 @@
 import { once } from "node:events";
 import { constants } from "node:http2";
 import { deflateSync, gzipSync } from "node:zlib";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
+import { until } from "../../../../test/support/wait.ts";
 import { framed, FrameReader } from "../../src/protocol/grpc-messages.ts";
 import type { Call } from "../../src/protocol/service.ts";
 import { ping, rawCall, rawSession, rawStream, statusOf } from "./raw-client.ts";
@@ -61,7 +62,7 @@ test("a call needs gRPC's content type and exactly one whole request", async () 
 test("the call of an unknown method is closed, although the client keeps its half open", async () => {
   const stream = rawStream(rawSession(await stubServer({ KV: { Range } })), "/unknown");
   expect(await statusOf(stream)).toBe("12");
-  await vi.waitFor(() => expect(stream.closed).toBe(true), { timeout: 20_000 });
+  await until("the stream is closed", () => stream.closed);
 });
 
 test("the server ends a call at its deadline, even if the client does not", async () => {
