@@ -19,10 +19,12 @@ import { LyingReplica } from "../liar/lying-replica.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { Child, run } from "../support/processes.ts";
 import { hasPrograms } from "../support/programs.ts";
+import { FULL } from "../support/size.ts";
 import { eventually, LONG_WAIT, until } from "../support/wait.ts";
 import { root } from "./pages.ts";
 
 const EXAMPLE = `${root}apps/docs/examples/parcels/`;
+const NARSES = `${root}packages/narses/bin/narses.js`;
 const WRITERS = 50;
 const LIAR = 3;
 const node = (...args: string[]) =>
@@ -85,8 +87,8 @@ async function post(url: string, key: string, body: object) {
 }
 
 test.runIf(hasPrograms("pg_config", "sqlite3")).each([
-  { name: "PostgreSQL", open: postgres, writes: 10_000, rounds: 3 },
-  { name: "SQLite", open: sqlite, writes: 2_000, rounds: 1 },
+  { name: "PostgreSQL", open: postgres, writes: FULL ? 10_000 : 1_000, rounds: FULL ? 3 : 1 },
+  { name: "SQLite", open: sqlite, writes: FULL ? 2_000 : 1_000, rounds: 1 },
 ])("$name holds each write once and in order, although processes are killed and a replica lies", async (size) => {
   const { open, writes, rounds } = size;
   const port = await freePorts(6);
@@ -94,7 +96,14 @@ test.runIf(hasPrograms("pg_config", "sqlite3")).each([
   const { homes, clusterPath, adminKeyPath } = await createCluster(temporaryDirectory(), { port, genesis });
   const { app } = (await import(`${EXAMPLE}app.ts`)) as { app: Application };
   const startCorrect = (id: number) =>
-    node("packages/narses/src/main.ts", "start", "--home", homes[id] ?? "", "--app", `${EXAMPLE}app.ts`);
+    new Child(process.execPath, [
+      NARSES,
+      "start",
+      "--home",
+      homes[id] ?? "",
+      "--app",
+      `${EXAMPLE}app.ts`,
+    ]).logOnFailure();
   const correct = [0, 1, 2].map(startCorrect);
   const liar = new LyingReplica();
   const home = homes[LIAR] ?? "";

@@ -1,55 +1,22 @@
 /** Operates the chart with helm and kubectl under the real controllers. Plain processes stand in for the containers. */
-import { readdirSync, writeFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { loadCluster, loadHome } from "@narses/host";
 import type { ReplicaStatus } from "@narses/runtime";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { openConnection } from "../../packages/cli/src/connection.ts";
-import { longChainOf } from "../support/ageing.ts";
 import { reservePorts } from "../support/ports.ts";
-import { Child } from "../support/processes.ts";
 import { hasPrograms } from "../support/programs.ts";
-import { eventually, LONG_WAIT } from "../support/wait.ts";
-import { volumeOf, type Probe } from "./kubernetes/container.ts";
-import { ControlPlane, scriptOf } from "./kubernetes/control-plane.ts";
-import { ask, Kubelet } from "./kubernetes/kubelet.ts";
+import { eventually } from "../support/wait.ts";
+import { volumeOf } from "./kubernetes/container.ts";
+import { ControlPlane } from "./kubernetes/control-plane.ts";
+import { Kubelet } from "./kubernetes/kubelet.ts";
+import { SLOWLY, watch } from "./kubernetes/pods.ts";
 
-const SLOWLY = { ...LONG_WAIT, pollMs: 250 };
 const PAYMENT_INTERVAL_MS = 250;
 const FOUR = ["bank-0", "bank-1", "bank-2", "bank-3"];
 const NEW = ["bank-4", "bank-5", "bank-6"];
-const ROLLING = JSON.stringify({ type: "RollingUpdate", rollingUpdate: { partition: 0 } });
 const CLAIM = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
-
-/** Returns what the tests see of the pods, and what they wait for. */
-function watch(plane: ControlPlane, kubelet: Kubelet) {
-  const containerOf = (name: string) => kubelet.get(name).pod.spec.containers[0];
-  const page = (name: string, path?: string) => ask(kubelet.get(name), containerOf(name).livenessProbe as Probe, path);
-  const guardLog = () => kubelet.get("bank-guard").child?.stdout.trim().split("\n").at(-1);
-  return {
-    page,
-    imagesOf: (names: readonly string[]) => names.map((name) => containerOf(name).image),
-    ready: (names: readonly string[], image: string) =>
-      eventually(() => {
-        for (const name of names)
-          expect([kubelet.get(name).isReady, containerOf(name).image], name).toEqual([true, image]);
-      }, SLOWLY),
-    /** Waits until the pod is alive in this phase, but not ready. */
-    idles: (name: string, phase: string) =>
-      eventually(async () => {
-        const { status, body } = await page(name);
-        expect([status, JSON.parse(body).phase, kubelet.get(name).isReady]).toEqual([200, phase, false]);
-      }, SLOWLY),
-    evictable: (name: string, may: boolean) =>
-      eventually(async () => expect(await plane.mayEvict(name)).toBe(may), SLOWLY),
-    /** Waits until the guard of this image has seen the pod or replicas that `cause` names. */
-    guardNames: (image: string, cause: string) =>
-      eventually(() =>
-        expect([containerOf("bank-guard").image, guardLog()]).toEqual([image, expect.stringContaining(cause)]),
-      ),
-  };
-}
 
 /** Pays one euro after another until `stop`. No payment may fail. */
 async function startPaying(dir: string) {
@@ -193,90 +160,5 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
     const answer = await fetch(url, { headers: { authorization: "Bearer 0123456789abcdef0123456789abcdef" } });
     expect(await answer.text()).toContain(`"${load.payments}.00"`);
     expect((await pods.page("bank-gateway-0", "/metrics")).status).toBe(200);
-  });
-
-  test("a party with one of four replicas waits for another party's replica, over IPv6 and with TLS", async () => {
-    const plane = await ControlPlane.start();
-    await using kubelet = new Kubelet(plane, "::1");
-    const pods = watch(plane, kubelet);
-    const [port = 0, ...ports] = await reservePorts(5);
-    const values = `--set guard.turnSeconds=1,adminPort=${ports[3]},admin.tlsSecret=tls,admin.tokenSecret=token`;
-    const startOther = (id: number) =>
-      new Child(process.execPath, [scriptOf("narses-ledger"), "start", "--home", `c/replica-${id}`], {
-        cwd: plane.cwd,
-      });
-    const certify = "openssl req -x509 -newkey ed25519 -nodes";
-    await plane.shell(`${certify} -subj /CN=authority -keyout ca.key -out ca.crt`);
-    await plane.shell(`${certify} -subj /CN=bank -keyout tls.key -out tls.crt -CA ca.crt -CAkey ca.key`);
-    await plane.shell("kubectl create secret tls tls --cert tls.crt --key tls.key");
-    await plane.shell("kubectl create secret generic token --from-literal token=0123456789abcdef0123456789abcdef");
-    await plane.shell(`narses-ledger init c --name bank --clients listed --host :: --port ${port}`);
-    await plane.deploy("narses-ledger deploy kubernetes own --dir c/replica-1 --image bank:1", values);
-    await pods.idles("bank-1", "running");
-    const others = [0, 2, 3].map(startOther);
-    await pods.ready(["bank-1"], "bank:1");
-    await pods.evictable("bank-1", true);
-
-    await others[2]?.kill();
-    await pods.evictable("bank-1", false);
-    await plane.shell(`helm upgrade bank own/chart ${values},image=bank:2`);
-    await pods.guardNames("bank:2", "[0, 1, 2]");
-    expect([pods.imagesOf(["bank-1"]), await plane.mayEvict("bank-1")]).toEqual([["bank:1"], false]);
-    startOther(3);
-    await pods.ready(["bank-1"], "bank:2");
-
-    // A rollback that keeps all pods is an update like any other.
-    await plane.shell("helm rollback bank");
-    await pods.ready(["bank-1"], "bank:1");
-  });
-
-  test("a party runs replicas 1 and 5 of seven under one budget, with a gateway of the etcd service", async () => {
-    const plane = await ControlPlane.start();
-    await using kubelet = new Kubelet(plane);
-    const pods = watch(plane, kubelet);
-    const [port = 0, ...ports] = await reservePorts(9);
-    const values = `--set guard.turnSeconds=1,adminPort=${ports[6]}`;
-    await plane.shell(`narses-etcd init c --name bank --replicas 7 --host 0.0.0.0 --port ${port}`);
-    await plane.shell("mkdir own && mv c/replica-1 c/replica-5 c/gateway-0 own");
-    // Replica 6 stays down, so the cluster can spare only one more.
-    for (const id of [0, 2, 3, 4])
-      new Child(process.execPath, [scriptOf("narses-etcd"), "start", "--home", `c/replica-${id}`], { cwd: plane.cwd });
-    await plane.deploy(
-      `narses-etcd deploy kubernetes both --dir own --image bank:1 --gateway 127.0.0.1:${ports[7]}`,
-      values,
-    );
-    await pods.ready(["bank-1", "bank-from5-5", "bank-gateway-0"], "bank:1");
-    await plane.shell("kubectl drain node-5 --timeout 600s");
-    await pods.guardNames("bank:1", "bank-from5-5");
-    expect(await plane.mayEvict("bank-1")).toBe(false);
-    await plane.shell("kubectl uncordon node-5");
-
-    // The chart of release 0.3 had a rolling update. The upgrade names the command that turns it off.
-    await plane.shell(`kubectl patch statefulset bank --patch '{"spec":{"updateStrategy":${ROLLING}}}'`);
-    const refusal = await plane.shell(`helm upgrade bank both/chart ${values}`).catch(String);
-    await plane.shell(/kubectl patch.*/.exec(refusal)?.[0] ?? "false");
-    await plane.shell(`helm upgrade bank both/chart ${values},image=bank:2`);
-    await pods.ready(["bank-1", "bank-from5-5", "bank-gateway-0"], "bank:2");
-  });
-
-  test("Kubernetes stores the links of twenty years, and gives them to the pods of a replica and a gateway", async () => {
-    const plane = await ControlPlane.start();
-    await using kubelet = new Kubelet(plane);
-    const [port = 0, adminPort, gatewayPort] = await reservePorts(3);
-    await plane.shell(`narses-etcd init c --name bank --replicas 1 --host 0.0.0.0 --port ${port}`);
-    const { file } = await longChainOf([await loadHome(join(plane.cwd, "c/replica-0"))], 1_040);
-    writeFileSync(join(plane.cwd, "c/gateway-0/cluster.json"), JSON.stringify(file));
-    await plane.deploy(
-      `narses-etcd deploy kubernetes old --dir c --image bank:1 --gateway 127.0.0.1:${gatewayPort} --snapshot 'backups --key c/admin.key'`,
-      `--set guard.enabled=false,adminPort=${adminPort}`,
-    );
-    for (const pod of ["bank-0", "bank-gateway-0"]) {
-      const home = await eventually(() => {
-        const [, path] = /--home[= ](\S+)/.exec(kubelet.get(pod).child?.process.spawnargs.join(" ") ?? "") ?? [];
-        expect(path).toBeDefined();
-        return path ?? "";
-      }, SLOWLY);
-      expect((await loadCluster(join(home, "cluster.json"))).links, pod).toHaveLength(1_040);
-    }
   });
 });

@@ -22,14 +22,8 @@ const FIRST = "history/000000000000000.blocks";
 
 test("an archive survives a reconfiguration, an outage and kill -9, reports a gap, and verifies offline", async () => {
   await site.createCluster({ parameters: { checkpointInterval: 2, logWindow: 4 } }, { keepBlocks: { blocks: 60 } });
-  const main = fileURLToPath(new URL("../src/main.ts", import.meta.url));
-  const child = new Child(process.execPath, [
-    "--import",
-    "tsx",
-    "--conditions=@narses/source",
-    main,
-    ...site.argv(`${archive} --follow --every 1 --timeout 3`),
-  ]);
+  const main = fileURLToPath(new URL("../../narses/bin/narses.js", import.meta.url));
+  const child = new Child(process.execPath, [main, ...site.argv(`${archive} --follow --every 1 --timeout 3`)]);
   const cluster = await loadCluster(site.path("first.json"));
   const has = ({ seq }: { readonly seq: number }): Promise<unknown> =>
     until(() =>

@@ -43,10 +43,7 @@ beforeAll(async () => {
   writeFileSync(join(root, "package.json"), '{ "type": "module" }');
   writeFileSync(file, rules("while (true);"));
   const argv = [
-    "--import",
-    "tsx",
-    "--conditions=@narses/source",
-    at("../src/main.ts"),
+    at("../../narses/bin/narses.js"),
     "dev",
     file,
     "--json",
@@ -104,10 +101,7 @@ test.each([
   const other = join(root, "other.js");
   writeFileSync(other, text);
   const argv = [
-    "--import",
-    "tsx",
-    "--conditions=@narses/source",
-    at("../src/main.ts"),
+    at("../../narses/bin/narses.js"),
     "dev",
     other,
     "--json",

@@ -33,18 +33,7 @@ const LIMITED = rules('if (total < 0 || total > limit) throw new AppRejection("L
 const start = (...flags: string[]): JsonProgram =>
   new JsonProgram(
     process.execPath,
-    [
-      "--import",
-      "tsx",
-      "--conditions=@narses/source",
-      at("../src/main.ts"),
-      "dev",
-      file,
-      "--json",
-      "--data",
-      join(root, ".narses"),
-      ...flags,
-    ],
+    [at("../../narses/bin/narses.js"), "dev", file, "--json", "--data", join(root, ".narses"), ...flags],
     { cwd: at("..") },
   );
 
