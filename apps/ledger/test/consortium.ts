@@ -34,7 +34,8 @@ export async function run(line: string, expectedExit = 0) {
 export const as = (bank: string, line: string, exit = 0) =>
   run(`${line} --dir @${bank} --key @${keyFiles[bank]} --timeout 120`, exit);
 
-export async function found(...flags: readonly string[]): Promise<void> {
+/** Makes the four homes, and starts no replica. */
+export async function makeHomes(...flags: readonly string[]): Promise<void> {
   const ports = await reservePorts(4);
   for (const [i, bank] of PARTIES.entries()) await run(`member new @${bank} --host 127.0.0.1:${ports[i]}`);
   const parties = PARTIES.map(
@@ -48,6 +49,10 @@ export async function found(...flags: readonly string[]): Promise<void> {
     const settings = JSON.parse(textOf(`${bank}/replica.json`));
     site.file(`${bank}/replica.json`, JSON.stringify({ ...settings, keepBlocks: { blocks: 150 } }));
   }
+}
+
+export async function found(...flags: readonly string[]): Promise<void> {
+  await makeHomes(...flags);
   await Promise.all(PARTIES.map((bank) => site.startReplica(bank)));
 }
 
