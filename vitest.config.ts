@@ -1,6 +1,5 @@
 import { availableParallelism } from "node:os";
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
-import { LongestFirst } from "./test/gate/longest-first.ts";
 import SLOW from "./test/gate/slow.json" with { type: "json" };
 import { LEFT_OUT } from "./test/gate/platforms.ts";
 
@@ -32,7 +31,7 @@ const ALONE = [
 
 /**
  * `--mode long` runs only the files named `*.long.test.ts`. `--mode quick` leaves out the slowest of the other files,
- * which the gate runs in a stage of their own.
+ * which the gate runs when a change concerns them.
  */
 export default defineConfig(({ mode }) => {
   const long = FOLDERS.map((folder) => `${folder}/**/*.long.test.ts`);
@@ -49,8 +48,6 @@ export default defineConfig(({ mode }) => {
     test: {
       name,
       isolate,
-      // The gate selects some long tests by their line.
-      includeTaskLocation: mode === "long",
       testTimeout: timeout,
       hookTimeout: timeout,
       include: [...include],
@@ -73,9 +70,9 @@ export default defineConfig(({ mode }) => {
               ),
               project("alone", true, ALONE, []),
             ],
-      ...(mode === "long" && { sequence: { sequencer: LongestFirst } }),
       reporters: ["default", "./test/gate/summary-reporter.ts"],
       pool: "forks",
+      setupFiles: ["./test/support/no-leaked-listeners.ts"],
       // Simulations and fuzzers allocate fast. A larger young generation saves them about a tenth of their time.
       execArgv: ["--max-semi-space-size=64"],
       // Many tests wait for real time or for other processes. The default leaves one core to the reporter.

@@ -14,10 +14,6 @@ jobs:
     uses: ./.github/workflows/gate.yml
     with:
       node: ${{ matrix.node }}
-      # A push may have several commits. A new or rewritten branch has no earlier commit to compare with.
-      arguments: >-
-        ${{ github.event_name == 'push' && !github.event.created && !github.event.forced
-        && format('--since {0}', github.event.before) || '' }}
   # This job runs what a newcomer types: without root, with Git's CRLF setting, and in an untidy path.
   newcomer:
     strategy:

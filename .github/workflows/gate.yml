@@ -24,4 +24,10 @@ jobs:
         with: { go-version: stable, cache: false }
       - uses: mamba-org/setup-micromamba@v2
       - run: git config --global --add safe.directory '*'
+      # Each run continues the record of the last passing one, so the queue moves on although CI commits nothing.
+      - uses: actions/cache@v4
+        with:
+          path: test/gate/record.tsv
+          key: gate-${{ inputs.node }}-${{ hashFiles('test/gate/record.tsv') }}-${{ github.run_id }}
+          restore-keys: gate-${{ inputs.node }}-${{ hashFiles('test/gate/record.tsv') }}-
       - run: .ci/run ${{ inputs.arguments }}

@@ -26,7 +26,7 @@ test("the demo commands of the README work", async () => {
   const drawing = (file: string): string | undefined => readFileSync(file, "utf8").split("</metadata>")[1];
   expect(drawing(`${root}apps/docs/images/batch-messages.svg`)).toBe(drawing(`${directory}/out-messages.svg`));
 
-  // The install test covers the way to a new project.
+  // The tests in test/package cover the way to a new project.
   expect(reader.notRun).toEqual([
     "npm run pack",
     'npm install --prefix ../narses-apps "$PWD"/artifacts/narses-*.tgz',

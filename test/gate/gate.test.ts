@@ -3,53 +3,13 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { temporaryDirectory } from "../support/directories.ts";
-import { filterOf, longFiles } from "./checkout.ts";
-import { KINDS } from "./kinds.ts";
-import { planOf } from "./plan.ts";
-import { select, SHARES, SHORT_CASES } from "./select.ts";
-import { isExpected, wasChosen } from "./skips.ts";
+import { optionsOf } from "./options.ts";
+import { isExpected } from "./skips.ts";
 import { Stages } from "./stages.ts";
 
-const files = longFiles().toSorted();
-const shares = Array.from({ length: SHARES }, (_, index) => index + 1);
-const wholeFiles = (changed: string[], share: number) =>
-  select(files, changed, share).flatMap(({ file, title }) => (title === undefined ? [file] : []));
-
-test("every long test belongs to a kind, and every kind's short case exists", () => {
-  expect(files.filter((file) => !KINDS.some((kind) => kind.files.test(file)))).toEqual([]);
-  for (const short of SHORT_CASES) expect(files).toContain(filterOf(short).split(":")[0]);
-});
-
-test("the shares together run every file whole", () => {
-  expect(new Set(shares.flatMap((share) => wholeFiles([], share)))).toEqual(new Set(files));
-});
-
-test("the parts of --all run every file once, and the static checks once", () => {
-  const plans = ["1/3", "2/3", "3/3"].map((part) => planOf(["--all", "--part", part]));
-  expect(plans.flatMap(({ cases }) => cases.map(({ file }) => file)).sort()).toEqual(files);
-  expect(plans.map(({ hasBasics }) => hasBasics)).toEqual([true, false, false]);
-  for (const plan of plans) expect(planOf(plan.repeat.split(" "))).toEqual(plan);
-});
-
-test.each([
-  ["apps/consul/src/main.ts", /^apps\/consul\//],
-  ["packages/coordination/src/machine/leases.ts", /^apps\/(?:consul|etcd|zookeeper)\//],
-  ["test/e2e/join.long.test.ts", /^test\/e2e\/join/],
-  ["test/e2e/cluster.ts", /^test\/e2e\//],
-  ["test/support/services/cluster.ts", /^apps\/(?:consul|etcd|zookeeper)\/|^test\/e2e\/deploy/],
-  ["apps/etcd/test/support/servers.ts", /^apps\/etcd\/|^test\/e2e\/deploy/],
-  ["packages/admin/src/index.ts", /^packages\/(?:admin|cli)\//],
-  ["apps/docs/runbooks/index.md", /runbooks/],
-  ["apps/consul/README.md", /^$/],
-])("a change of %s adds the files %s to every share", (path, added) => {
-  const touched = files.filter((file) => added.test(file));
-  for (const share of shares)
-    expect(new Set(wholeFiles([path], share))).toEqual(new Set([...wholeFiles([], share), ...touched]));
-});
-
-test.each(["--share 0", "--share 17", "--part 1/2", "--all --part 3/2", "--all --share 1", "--since nowhere"])(
+test.each(["--fresh", "--seed 1", "--all --seed 0", "--all --since HEAD", "--since nowhere"])(
   "the gate refuses %s",
-  (args) => expect(() => planOf(args.split(" "))).toThrow(RangeError),
+  (args) => expect(() => optionsOf(args.split(" "))).toThrow(RangeError),
 );
 
 test("a skip is not expected in the run that is meant to have the test", () => {
@@ -57,7 +17,6 @@ test("a skip is not expected in the run that is meant to have the test", () => {
   const large = { file: "a", name: "it holds (at full size)" };
   expect(["off", "required"].map((NARSES_ADDON) => isExpected(addon, { NARSES_ADDON }))).toEqual([true, false]);
   expect([undefined, "full"].map((NARSES_E2E) => isExpected(large, { NARSES_E2E }))).toEqual([true, false]);
-  expect([large.name, "other"].map((title) => wasChosen(large, [{ file: "a", title }]))).toEqual([true, false]);
 });
 
 test("a stage fails if Vitest skips a test unexpectedly, misses a file or reports nothing", async () => {
@@ -65,14 +24,23 @@ test("a stage fails if Vitest skips a test unexpectedly, misses a file or report
   const directory = temporaryDirectory();
   symlinkSync(at("../../node_modules"), join(directory, "node_modules"));
   writeFileSync(join(directory, "a.test.js"), 'test("runs", () => {}); test.runIf(false)("vanishes", () => {});');
-  const vitest = 'cd "$0" && node_modules/.bin/vitest run --globals --no-cache --reporter "$1" > output';
-  const stages = new Stages();
-  await stages.tests("skipping", ["sh", "-c", vitest, directory, at("./summary-reporter.ts")], {}, [
-    { file: "a.test.js" },
-    { file: "b.test.js" },
-  ]);
-  await stages.tests("silent", ["true"], {});
+  const vitest = 'cd "$0" && node_modules/.bin/vitest run --globals --no-cache --reporter "$1"';
+  const stages = new Stages(() => undefined);
+  const command = ["sh", "-c", vitest, directory, at("./summary-reporter.ts")] as const;
+  await stages.run({ name: "skipping", command, tests: ["a.test.js", "b.test.js"] });
+  await stages.run({ name: "silent", command: ["true"], tests: [] });
   expect(stages.summary()).toMatch(
     /vanishes: it was skipped.*\n.*b.test.js did not run\n.*"silent" reported no tests\n.*\n1 passed, 3 failed$/,
   );
+});
+
+test("a command counts as one test, and its output is printed", async () => {
+  const printed: string[] = [];
+  const stages = new Stages((text) => printed.push(text));
+  const outcomes = [];
+  for (const command of [["true"], ["sh", "-c", "echo the reason >&2; exit 3"], ["no-such-program"]] as const)
+    outcomes.push(await stages.run({ name: command[0], command }));
+  expect(outcomes.map(({ hasPassed }) => hasPassed)).toEqual([true, false, false]);
+  expect(printed.join("\n")).toContain("the reason");
+  expect(stages.summary()).toMatch(/\n1 passed, 2 failed$/);
 });

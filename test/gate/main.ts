@@ -1,86 +1,97 @@
 /** The gate. `.ci/run` starts it in the root of the checkout, once the dependencies are installed. */
-import { writeFileSync } from "node:fs";
-import manifest from "../../package.json" with { type: "json" };
-import { filterOf } from "./checkout.ts";
-import durations from "./durations.json" with { type: "json" };
-import { HELP, planOf, planText, type Plan } from "./plan.ts";
-import slow from "./slow.json" with { type: "json" };
-import { Stages } from "./stages.ts";
+import { rmSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { commitOf, readTree, RECORD } from "./checkout.ts";
+import { checksOf, COMPILED, GENERATED, script, variablesOf } from "./checks.ts";
+import { gapsOf } from "./coverage.ts";
+import { HELP, optionsOf, type Options } from "./options.ts";
+import { planOf, planText, type Job, type Plan } from "./plan.ts";
+import { runPlan } from "./pool.ts";
+import { readRuns, writeRuns } from "./record.ts";
+import { RISKS } from "./risks.ts";
+import { Stages, type Outcome, type Stage } from "./stages.ts";
 
 /** The installed programs stay here between runs. PostgreSQL's user must be able to read them. */
 const PROGRAMS = "/var/cache/narses-ci";
-const PNPM = ["npx", "--yes", manifest.packageManager, "run"] as const;
-/** Only its own stage and the installed package use the addon, so the other tests show that Narses works without it. */
-const NO_ADDON = { NARSES_ADDON: "off" };
+/** The queue gets the time until then. The rest of the fifteen minutes allows for wrong estimates. */
+const QUEUE_ENDS_SECONDS = 13 * 60;
 
-const stages = new Stages();
-const print = (text: string): unknown => process.stdout.write(`${text}\n`);
-const install = (name: string, tests: readonly string[]): Promise<void> =>
-  stages.step(name, ["timeout", "1200", ".ci/programs", PROGRAMS, ...tests]);
+const print = (text: string): void => void process.stdout.write(`${text}\n`);
+const stages = new Stages(print);
 
-async function scripts(...lines: readonly string[]): Promise<void> {
-  for (const line of lines) await stages.step(line, [...PNPM, ...line.split(" ")]);
+const install = (name: string, ...flags: readonly string[]): Promise<Outcome> =>
+  stages.run({ name, command: ["timeout", "1200", ".ci/programs", PROGRAMS, ...flags] });
+
+async function inTurn(...list: readonly Stage[]): Promise<void> {
+  for (const stage of list) await stages.run(stage);
 }
 
-async function checkAddon({ hasRustTests }: Plan): Promise<void> {
-  await scripts("addon");
-  const crate = "--manifest-path=packages/crypto/addon/Cargo.toml";
-  // Other compiler flags would replace the compiled crates, which the installation test reuses.
-  const target = "--target-dir=packages/crypto/addon/target/test";
-  if (hasRustTests)
-    await stages.step("the addon's own tests", ["cargo", "test", "--quiet", "--release", "--locked", crate, target]);
-  await stages.tests("tests with the addon", ["npx", "vitest", "run", "packages/crypto"], { NARSES_ADDON: "required" });
-}
-
-async function simulate({ hasBasics, mutants, seed }: Plan): Promise<void> {
-  if (hasBasics) await scripts("prove", "sim:ci");
-  await scripts(`sim kill --part ${mutants}`);
-  if (seed === undefined) return;
-  await scripts(
-    `sim run ${seed} --seeds 500`,
-    `sim run ${seed} --seeds 2000 --depth engine`,
-    `sim run ${seed} --seeds 100 --profile current`,
-    `sim run ${seed} --seeds 100 --aged`,
-    `sim:crash ${seed} 2000`,
-  );
-}
-
-async function runShortTests(variables: NodeJS.ProcessEnv): Promise<void> {
-  await stages.tests("npm test", ["npm", "test"], variables);
-  const cases = slow.map((file) => ({ file }));
-  await stages.tests("slow tests", ["npx", "vitest", "run", ...slow], variables, cases);
-}
-
-async function runLongTests({ cases, seed }: Plan): Promise<void> {
-  const size = seed === undefined ? {} : { NARSES_E2E: "full", NARSES_E2E_SEED: String(seed) };
-  const seconds = await stages.tests(
-    "long tests",
-    [...PNPM, "test:long", ...cases.map(filterOf)],
-    { ...NO_ADDON, ...size },
-    cases,
-  );
-  if (process.env["DURATIONS_REWRITE"] !== "1" || stages.failures.length > 0) return;
-  for (const { file, title } of cases) if (title !== undefined) delete seconds[file];
-  const sorted = Object.fromEntries(Object.entries({ ...durations, ...seconds }).sort());
-  writeFileSync(new URL("durations.json", import.meta.url), `${JSON.stringify(sorted, null, 2)}\n`);
-}
-
-async function run(plan: Plan): Promise<void> {
-  process.env["PATH"] = `${PROGRAMS}/bin:${process.env["PATH"]}`;
-  // Most static checks use one core, so two run at a time. No test runs if one of them fails.
-  const checks = plan.hasBasics ? [scripts("format", "lint", "shape", "dead-code"), scripts("docs:check")] : [];
-  await Promise.all([install("programs for npm test", ["--quick"]), ...checks]);
+async function runShortStages(options: Options): Promise<void> {
+  // Every later process starts from this bundle. Several would otherwise build it at once.
+  const bundle: Stage = { name: "bundle", command: ["node", "packages/narses/bin/narses.js", "--version"] };
+  // Most static checks use one core, so two run at a time.
+  await Promise.all([
+    install("programs for npm test", "--quick"),
+    inTurn(script("format"), script("lint"), bundle),
+    inTurn(script("shape"), script("dead-code")),
+  ]);
   if (stages.failures.length > 0) return;
+  await Promise.all([
+    stages.run({ name: "npm test", command: ["npm", "test"], variables: variablesOf(options), tests: [] }),
+    stages.run({ name: "pack", command: ["node", "--import", "tsx", "test/package/pack.ts"] }),
+    install("programs for the long tests"),
+  ]);
+}
 
-  const installed = install(
-    "programs for the long tests",
-    plan.cases.map(({ file }) => file),
-  );
-  const fuzzing = plan.seed === undefined ? {} : { NARSES_FUZZ_SEED: String(plan.seed) };
-  if (plan.hasBasics) await runShortTests({ ...NO_ADDON, ...fuzzing });
-  const mutated = plan.generated === undefined ? [] : [scripts(`mutate ${plan.generated}`)];
-  await Promise.all([installed, simulate(plan), ...mutated, ...(plan.hasBasics ? [checkAddon(plan)] : [])]);
-  await runLongTests(plan);
+/** Runs a plan, reports each finished check, and returns the notes for the summary. */
+async function run(plan: Plan, options: Options, finished: (job: Job, outcome: Outcome) => void): Promise<string[]> {
+  process.env["PATH"] = `${PROGRAMS}/bin:${process.env["PATH"]}`;
+  await runShortStages(options);
+  if (stages.failures.length > 0) return ["The later checks did not run, because an earlier stage failed."];
+  rmSync(COMPILED, { recursive: true, force: true });
+  const postponed = new Set(plan.postponed);
+  await runPlan(plan, {
+    // Many tests wait for real time or for other processes.
+    slots: availableParallelism() + 1,
+    secondsLeft: () => (stages.failures.length > 0 ? -1 : QUEUE_ENDS_SECONDS - process.uptime()),
+    run: async (job) => {
+      const outcome = await stages.run(job.check);
+      postponed.delete(job);
+      finished(job, outcome);
+      return outcome.seconds;
+    },
+  });
+  const more = `The change concerns ${postponed.size} more checks than fit into one run. The next run begins with them.`;
+  return [`Commit ${RECORD}, so that the next gate knows what has passed.`, ...(postponed.size > 0 ? [more] : [])];
+}
+
+async function gate(options: Options): Promise<number> {
+  const tree = readTree();
+  const runs = readRuns(RECORD);
+  const lastMutated = runs.of(GENERATED, "small");
+  const base = options.change?.base ?? (lastMutated && commitOf(lastMutated.commit));
+  const checks = checksOf(tree, options, base);
+  stages.failures.push(...gapsOf(RISKS, checks, tree.paths));
+  if (stages.failures.length > 0) {
+    print(stages.summary());
+    return 1;
+  }
+  const plan = planOf({ checks, risks: RISKS, tree, runs }, options);
+  const repeat = options.seed === undefined ? [] : [`To repeat these seeds: .ci/run --all --seed ${options.seed}`];
+  print([planText(plan), ...repeat].join("\n"));
+  if (options.isList) return 0;
+
+  const commit = commitOf("HEAD")?.slice(0, 10) ?? "none";
+  const names = new Set([{}, { seed: 1 }].flatMap((size) => checksOf(tree, size).map(({ name }) => name)));
+  const notes = await run(plan, options, ({ check, inputs }, { hasPassed, seconds }) => {
+    const date = `${new Date().toISOString().slice(0, 19)}Z`;
+    if (!hasPassed) runs.failed(check.name);
+    else runs.passed({ check: check.name, size: plan.size, commit, date, seconds: Math.ceil(seconds) }, inputs);
+    writeRuns(RECORD, runs, names);
+  });
+  const took = `The stages took ${process.uptime().toFixed(0)} s. Most of them overlap.`;
+  print(`\n${stages.summary([took, ...repeat, ...notes])}`);
+  return stages.failures.length === 0 ? 0 : 1;
 }
 
 async function main(args: readonly string[]): Promise<number> {
@@ -88,19 +99,14 @@ async function main(args: readonly string[]): Promise<number> {
     print(HELP);
     return 0;
   }
-  let plan: Plan;
+  let options: Options;
   try {
-    plan = planOf(args);
+    options = optionsOf(args);
   } catch (error) {
     process.stderr.write(`${(error as Error).message}\n\n${HELP}\n`);
     return 2;
   }
-  const repeat = `To repeat this run: .ci/run ${plan.repeat}`;
-  print(`${planText(plan)}\n${repeat}`);
-  if (args.includes("--list")) return 0;
-  await run(plan);
-  print(`\n${repeat}\nThe stages took ${process.uptime().toFixed(0)} s. Some of them overlap.\n${stages.summary()}`);
-  return stages.failures.length === 0 ? 0 : 1;
+  return gate(options);
 }
 
 process.exitCode = await main(process.argv.slice(2));

@@ -1,100 +1,99 @@
-/** Turns the arguments of `.ci/run` into the plan of one run. */
-import { randomInt } from "node:crypto";
-import { parseArgs } from "node:util";
-import { changedSince, commitOf, defaultBase, longFiles } from "./checkout.ts";
-import { groupOf, select, SHARES, type Case } from "./select.ts";
+/** Decides which checks a run has. It reads no clock and starts no process. */
+import type { Tree } from "./checkout.ts";
+import type { Check } from "./checks.ts";
+import { concerns, isProse } from "./inputs.ts";
+import type { Options } from "./options.ts";
+import type { Runs, Size } from "./record.ts";
+import type { Risk } from "./risks.ts";
 
-export const HELP = `Usage: .ci/run [--since COMMIT] [--share K] [--list]
-       .ci/run --all [--part K/N] [--seed SEED] [--list]
-
-  --since COMMIT  where the change begins (default: the fork from origin/main, or else the parent commit)
-  --share K       the rotating share, from 1 to ${SHARES} (default: chosen by the run number or the commit)
-  --all           run all long tests at full size, all mutants, and fresh seeds
-  --part K/N      run one of N parts, such as 2/8; only part 1 has the static checks and npm test
-  --seed SEED     repeat the seeds of an earlier run
-  --list          print the plan and run no check`;
+export interface Job {
+  readonly check: Check;
+  /** The hash of the files that concern the check, at each size. */
+  readonly inputs: Readonly<Record<Size, string>>;
+  readonly seconds: number;
+  /** The date of the last run. It is empty for a check that has never run. */
+  readonly date: string;
+}
 
 export interface Plan {
-  /** Whether the run has the static checks, `npm test`, the proof and the addon. */
-  readonly hasBasics: boolean;
-  /** Whether the run has the Rust tests of the addon, which compile all its crates a second time. */
-  readonly hasRustTests: boolean;
-  readonly cases: readonly Case[];
-  /** The part of the mutants, as K/N. */
-  readonly mutants: string;
-  /** The arguments of `pnpm mutate`, which choose the generated mutants. Without them, none runs. */
-  readonly generated?: string;
-  /** The first of the fresh seeds. Only `--all` has them. */
-  readonly seed?: number;
-  /** The arguments that repeat this run. */
-  readonly repeat: string;
+  readonly size: Size;
+  readonly core: readonly Job[];
+  /** The checks that the change concerns. */
+  readonly selected: readonly Job[];
+  /** The change concerns these too, but they exceed the limit. They stay due for the next run. */
+  readonly postponed: readonly Job[];
+  /** The check that has waited longest. It runs even if no time is left, so that large changes cannot starve it. */
+  readonly oldest: readonly Job[];
+  /** The other checks, longest unrun first. */
+  readonly queue: readonly Job[];
 }
 
-const MUTANT_PARTS = 8;
-const GENERATED_MAX = 100;
-const PARTS_MAX = 32;
-const SEED_MAX = 2 ** 30;
-const OPTIONS = {
-  all: { type: "boolean" },
-  list: { type: "boolean" },
-  part: { type: "string" },
-  seed: { type: "string" },
-  share: { type: "string" },
-  since: { type: "string" },
-} as const;
-
-function integer(name: string, text: string | undefined, max: number): number {
-  if (/^[1-9]\d*$/.test(text ?? "") && Number(text) <= max) return Number(text);
-  throw new RangeError(`${name} must be a whole number from 1 to ${max}`);
+export interface Facts {
+  readonly checks: readonly Check[];
+  readonly risks: readonly Risk[];
+  readonly tree: Tree;
+  readonly runs: Runs;
 }
 
-function everything(partText = "1/1", seedText = String(randomInt(1, SEED_MAX))): Plan {
-  const [, number, count] = /^(\d+)\/(\d+)$/.exec(partText) ?? [];
-  const parts = integer("N in --part K/N", count, PARTS_MAX);
-  const part = integer("K in --part K/N", number, parts);
-  const seed = integer("--seed", seedText, SEED_MAX);
-  const cases = groupOf(longFiles(), part, parts).map((file) => ({ file }));
+/** Three checks run at a time on two cores. With the core, this much keeps the gate within 25 minutes. */
+export const SELECTED_SECONDS_MAX = 3_000;
+const UNMEASURED_SECONDS = 60;
+
+const longestUnrunFirst = (a: Job, b: Job): number => a.date.localeCompare(b.date) || a.seconds - b.seconds;
+
+function jobOf(check: Check, size: Size, { risks, tree, runs }: Facts, options: Options): Job & { isDue: boolean } {
+  const isConcerned = concerns(check, risks, tree);
+  const concerning = tree.paths.filter(isConcerned);
+  // A release needs every check on its own code, so only prose that the check does not read may differ.
+  const inputs = {
+    small: tree.hash(concerning),
+    full: tree.hash([...tree.paths.filter((path) => !isProse(path)), ...concerning]),
+  };
+  const last = runs.of(check.name, size);
+  const seconds = (last ?? runs.of(check.name, "small"))?.seconds ?? UNMEASURED_SECONDS;
+  const isDue = options.change?.paths.some(isConcerned) ?? (options.isFresh === true || last?.inputs !== inputs[size]);
+  return { check, inputs, seconds, date: last?.date ?? "", isDue };
+}
+
+export function planOf(facts: Facts, options: Options): Plan {
+  const size = options.seed === undefined ? "small" : "full";
+  const jobs = facts.checks.map((check) => jobOf(check, size, facts, options)).sort(longestUnrunFirst);
+  const core = jobs.filter(({ check }) => check.isCore);
+  const others = jobs.filter(({ check }) => !check.isCore);
+  const due = others.filter(({ isDue }) => isDue);
+  if (size === "full") return { size, core, selected: due, postponed: [], oldest: [], queue: [] };
+
+  let seconds = 0;
+  const selected = due.filter((job) => (seconds += job.seconds) <= SELECTED_SECONDS_MAX || job === due[0]);
+  const postponed = due.slice(selected.length);
+  const rest = others.filter((job) => !selected.includes(job));
+  const queue = rest.slice(1).sort((a, b) => Number(b.isDue) - Number(a.isDue));
   return {
-    hasBasics: part === 1,
-    hasRustTests: part === 1,
-    cases,
-    mutants: partText,
-    ...(part === parts && { generated: "--fresh" }),
-    seed,
-    repeat: `--all --part ${partText} --seed ${seed}`,
+    size,
+    core,
+    selected,
+    postponed: postponed.filter((job) => job !== rest[0]),
+    oldest: rest.slice(0, 1),
+    queue,
   };
 }
 
-function quick(since: string | undefined, shareText: string | undefined): Plan {
-  const base = since === undefined ? defaultBase() : commitOf(since);
-  if (since !== undefined && base === undefined) throw new RangeError(`--since: this checkout has no commit ${since}`);
-  const turn = Number(process.env["GITHUB_RUN_NUMBER"] ?? `0x${commitOf("HEAD")?.slice(0, 6) ?? 0}`);
-  const share = integer("--share", shareText ?? String((turn % SHARES) + 1), SHARES);
-  const changed = base === undefined ? [] : changedSince(base);
-  return {
-    hasBasics: true,
-    hasRustTests: share === SHARES || changed.some((path) => path.startsWith("packages/crypto/addon/")),
-    cases: select(longFiles(), changed, share),
-    mutants: `${(share % MUTANT_PARTS) + 1}/${MUTANT_PARTS}`,
-    ...(base !== undefined && { generated: `--fresh --since ${base.slice(0, 10)} --max ${GENERATED_MAX}` }),
-    repeat: `--share ${share}${base === undefined ? "" : ` --since ${base.slice(0, 10)}`}`,
-  };
+function listOf(title: string, jobs: readonly Job[]): readonly string[] {
+  const lines = jobs.map(({ seconds, check }) => `${String(seconds).padStart(6)} s  ${check.name}`);
+  return jobs.length === 0 ? [] : [title, ...lines];
 }
 
-/** @throws RangeError or TypeError if an argument is wrong. */
-export function planOf(args: readonly string[]): Plan {
-  const { all, part, seed, share, since } = parseArgs({ args: [...args], options: OPTIONS }).values;
-  if (all && (share ?? since) !== undefined) throw new RangeError("--all takes neither --share nor --since");
-  if (!all && (part ?? seed) !== undefined) throw new RangeError("--part and --seed need --all");
-  return all ? everything(part, seed) : quick(since, share);
-}
+const QUEUE_SHOWN = 10;
 
-export function planText({ cases, mutants }: Plan): string {
-  const left = longFiles().filter((file) => !cases.some((chosen) => chosen.file === file));
+export function planText({ core, selected, postponed, oldest, queue }: Plan): string {
+  const waiting = [...oldest, ...queue];
   return [
-    `This run has part ${mutants} of the mutants, and these long tests:`,
-    ...cases.map(({ file, title }) => `  ${file}${title === undefined ? "" : `, only "${title}"`}`),
-    `It leaves out ${left.length} files of long tests.`,
-    ...left.map((file) => `  ${file}`),
+    ...listOf("The core has the static checks, npm test, and these checks:", core),
+    ...listOf(`The change selects ${selected.length} checks:`, selected),
+    ...listOf(`The limit of one run leaves out ${postponed.length} more that the change concerns:`, postponed),
+    ...listOf(
+      `The selection leaves out ${waiting.length} checks in all. They get the remaining minutes, beginning with these:`,
+      waiting.slice(0, QUEUE_SHOWN),
+    ),
   ].join("\n");
 }

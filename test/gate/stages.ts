@@ -1,72 +1,91 @@
 /** Runs the stages of the gate as processes, and keeps their times and results. */
 import { spawn } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { isExpected } from "./skips.ts";
 import type { Report } from "./summary-reporter.ts";
-import type { Case } from "./select.ts";
-import { isExpected, wasChosen } from "./skips.ts";
 
-type Command = readonly [program: string, ...args: string[]];
+export interface Stage {
+  readonly name: string;
+  readonly command: readonly [program: string, ...args: string[]];
+  readonly variables?: NodeJS.ProcessEnv;
+  /** If this is given, the command runs Vitest, and these files must be among those that ran. */
+  readonly tests?: readonly string[];
+}
+
+export interface Outcome {
+  readonly hasPassed: boolean;
+  readonly seconds: number;
+}
+
+/** Returns the exit status, the signal, or the reason why the command did not start. */
+async function endingOf({ command: [program, ...args] }: Stage, env: NodeJS.ProcessEnv, log: string): Promise<unknown> {
+  const output = openSync(log, "w");
+  try {
+    return await new Promise((resolve) => {
+      const child = spawn(program, args, { env, stdio: ["ignore", output, output] });
+      child.once("error", (error) => resolve(error.message));
+      child.once("exit", (status, signal) => resolve(status ?? signal));
+    });
+  } finally {
+    closeSync(output);
+  }
+}
 
 export class Stages {
   readonly failures: string[] = [];
   readonly #times: string[] = [];
+  readonly #print: (text: string) => void;
   #passed = 0;
   #skipped = 0;
 
-  /** Returns why the command failed, or undefined if it succeeded. */
-  async #run(name: string, [program, ...args]: Command, env: NodeJS.ProcessEnv): Promise<string | undefined> {
-    const began = performance.now();
-    const ending = await new Promise((resolve) => {
-      const child = spawn(program, args, { env, stdio: ["ignore", "inherit", "inherit"] });
-      child.once("error", (error) => resolve(error.message));
-      child.once("exit", (status, signal) => resolve(status ?? signal));
-    });
-    this.#times.push(`${((performance.now() - began) / 1_000).toFixed(0).padStart(6)} s  ${name}`);
-    return ending === 0 ? undefined : `the stage "${name}" ended with ${String(ending)}`;
+  constructor(print: (text: string) => void) {
+    this.#print = print;
   }
 
-  /** Runs a command, which counts as one test. */
-  async step(name: string, command: Command): Promise<void> {
-    const failure = await this.#run(name, command, process.env);
-    if (failure === undefined) this.#passed++;
-    else this.failures.push(failure);
-  }
-
-  /** Runs Vitest and counts its tests. An unexpected skip is a failure. Returns the durations of the files. */
-  async tests(
-    name: string,
-    command: Command,
-    variables: NodeJS.ProcessEnv,
-    cases: readonly Case[] = [],
-  ): Promise<Report["seconds"]> {
+  /** Prints the output when the stage ends, because several stages run at a time. */
+  async run(stage: Stage): Promise<Outcome> {
     const directory = mkdtempSync(join(tmpdir(), "narses-gate-"));
-    const file = join(directory, "report.json");
-    const env = { ...process.env, ...variables, NARSES_TEST_REPORT: file };
-    const failure = await this.#run(name, command, env);
-    const report = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Report) : undefined;
+    const [log, report] = [join(directory, "log"), join(directory, "report.json")];
+    const env = { ...process.env, ...stage.variables, ...(stage.tests && { NARSES_TEST_REPORT: report }) };
+    this.#print(`started ${stage.name}`);
+    const began = performance.now();
+    const ending = await endingOf(stage, env, log);
+    const seconds = (performance.now() - began) / 1_000;
+
+    const failures = stage.tests === undefined ? [] : this.#count(stage, report, env);
+    if (ending !== 0 && failures.length === 0) failures.push(`the stage "${stage.name}" ended with ${String(ending)}`);
+    if (ending === 0 && stage.tests === undefined) this.#passed++;
+    this.failures.push(...failures);
+    this.#times.push(`${seconds.toFixed(0).padStart(6)} s  ${stage.name}`);
+    const verdict = failures.length === 0 ? "passed" : "FAILED";
+    this.#print(`${readFileSync(log, "utf8")}${verdict} ${stage.name} after ${seconds.toFixed(0)} s`);
     rmSync(directory, { recursive: true });
-    if (report === undefined) {
-      this.failures.push(failure ?? `the stage "${name}" reported no tests`);
-      return {};
-    }
-    this.#passed += report.passed;
-    this.failures.push(...report.failures);
-    if (failure !== undefined && report.failures.length === 0) this.failures.push(failure);
-    for (const test of report.skipped.filter((skipped) => wasChosen(skipped, cases))) {
-      if (isExpected(test, env)) this.#skipped++;
-      else
-        this.failures.push(`${test.file} > ${test.name}: it was skipped, and test/gate/skips.ts does not expect that`);
-    }
-    for (const chosen of cases) if (!(chosen.file in report.seconds)) this.failures.push(`${chosen.file} did not run`);
-    return report.seconds;
+    return { hasPassed: failures.length === 0, seconds };
+  }
+
+  /** Counts the tests of a report, and returns their failures. An unexpected skip is a failure. */
+  #count({ name, tests = [] }: Stage, path: string, env: NodeJS.ProcessEnv): string[] {
+    if (!existsSync(path)) return [`the stage "${name}" reported no tests`];
+    const { passed, failures, skipped, files } = JSON.parse(readFileSync(path, "utf8")) as Report;
+    const unexpected = skipped.filter((test) => !isExpected(test, env));
+    this.#passed += passed;
+    this.#skipped += skipped.length - unexpected.length;
+    return [
+      ...failures,
+      ...unexpected.map(
+        (test) => `${test.file} > ${test.name}: it was skipped, and test/gate/skips.ts does not expect that`,
+      ),
+      ...tests.filter((file) => !files.includes(file)).map((file) => `${file} did not run`),
+    ];
   }
 
   /** The summary repeats the failures, so that nobody has to search a long log for them. */
-  summary(): string {
+  summary(notes: readonly string[] = []): string {
     return [
       ...this.#times,
+      ...notes,
       ...this.failures.map((failure) => `FAILED ${failure}`),
       `${this.#skipped} skipped as expected`,
       `${this.#passed} passed, ${this.failures.length} failed`,

@@ -15,8 +15,8 @@ export interface Report {
   passed: number;
   readonly failures: string[];
   readonly skipped: Skipped[];
-  /** The duration of each file that ran. */
-  readonly seconds: Record<string, number>;
+  /** The files that ran. */
+  readonly files: string[];
 }
 
 type Errors = readonly { readonly message: string; readonly actual?: unknown }[];
@@ -42,13 +42,13 @@ function addModule(report: Report, module: TestModule): void {
     const errors = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
     report.failures.push(failure(`${file} failed outside its tests`, errors));
   }
-  report.seconds[file] = Math.ceil(module.diagnostic().duration / 1_000);
+  report.files.push(file);
 }
 
 export default class SummaryReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], errors: Errors): void {
     const failures = errors.map((error) => failure("an error was not caught", [error]));
-    const report: Report = { passed: 0, failures, skipped: [], seconds: {} };
+    const report: Report = { passed: 0, failures, skipped: [], files: [] };
     for (const module of modules) addModule(report, module);
     const file = process.env["NARSES_TEST_REPORT"];
     if (file !== undefined) writeFileSync(file, JSON.stringify(report));

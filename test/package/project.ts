@@ -24,12 +24,15 @@ export const userEnvironment = (): NodeJS.ProcessEnv =>
 /** Since version 11, npm warns of unknown settings on the machine. Those say nothing about the package. */
 const SETTINGS_WARNING = /^npm warn Unknown (?:user|global|env) config .*\n/gm;
 
+/** The directory of every new project begins like this. */
+export const PROJECT_START: string = join(tmpdir(), "narses-project-");
+
 export class Project {
   readonly directory: string;
 
   /** A new one, unless a directory is given. */
   constructor(directory?: string) {
-    this.directory = directory ?? mkdtempSync(join(tmpdir(), "narses-project-"));
+    this.directory = directory ?? mkdtempSync(PROJECT_START);
     if (directory === undefined)
       this.write("package.json", JSON.stringify({ name: "project", private: true, type: "module" }));
   }

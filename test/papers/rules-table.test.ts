@@ -1,4 +1,4 @@
-/** Checks that the tables of pbft-rules.md match the code. `test/docs/pbft-rules.long.test.ts` breaks each rule. */
+/** Checks that the tables of pbft-rules.md match the code. `test/papers/pbft-rules.long.test.ts` breaks each rule. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";

@@ -22,7 +22,7 @@ export interface Control {
 
 export interface Scenario {
   readonly name: string;
-  /** The numbers of cuts in every gate, and at full size. */
+  /** The numbers of cuts in the gate, and at full size. */
   readonly cuts: { readonly sample: number; readonly full: number };
   readonly controls: readonly Control[];
   /** Starts what keeps its power, until the test ends. When a cut is repeated, `folder` already holds its files. */

@@ -69,17 +69,20 @@ export function reservePorts(count: number): Promise<readonly number[]> {
   return taken;
 }
 
+/** Waits until no other process holds this port, and returns the function that releases it. */
+async function lock(what: string, port: number): Promise<() => void> {
+  const guard = await until(what, () => listen(port), { patienceMs: 3_600_000, pollMs: 500 });
+  return () => void guard.close();
+}
+
+/** Waits until no other process packs the tarball. Returns the function that lets the next one do so. */
+export const lockPacking = (): Promise<() => void> => lock("another process to finish packing", END + 1);
+
 /**
  * Waits until no other test file runs the stored clusters, whose ports are part of their ids. Returns the function that
  * releases those ports. Call it as `beforeAll(reserveStoredPorts, 0)`, because it has its own time limit.
  */
-export async function reserveStoredPorts(): Promise<() => void> {
-  const guard = await until("the ports of the stored clusters", () => listen(END), {
-    patienceMs: 3_600_000,
-    pollMs: 500,
-  });
-  return () => void guard.close();
-}
+export const reserveStoredPorts = (): Promise<() => void> => lock("the ports of the stored clusters", END);
 
 /** Returns a loopback host with a reserved port. */
 export async function reserveAddress(): Promise<string> {

@@ -1,7 +1,7 @@
-/** Breaks each rule of test/papers/pbft-rules.md with its mutant, and runs the tests that the rule's row names. */
+/** Breaks each rule of pbft-rules.md with its mutant, and runs the tests that the rule's row names. */
 import { afterAll, expect, test } from "vitest";
 import { ClaimCheck } from "../mutation/claims.ts";
-import { RULE_CLAIMS } from "../papers/rules.ts";
+import { RULE_CLAIMS } from "./rules.ts";
 
 const check = new ClaimCheck(RULE_CLAIMS);
 afterAll(() => check.close());
