@@ -17,6 +17,7 @@ const ALONE = [
   "packages/cli/test/link-costs.test.ts",
   "packages/crypto/test/without-sodium.test.ts",
   "packages/host/test/log.test.ts",
+  "packages/host/test/spare-bytes.test.ts",
   "packages/host/test/synced-files.test.ts",
   "packages/host/test/without-leveldb.test.ts",
   "packages/storage/test/page-log.test.ts",

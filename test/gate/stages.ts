@@ -60,7 +60,7 @@ export class Stages {
     this.failures.push(...failures);
     this.#times.push(`${seconds.toFixed(0).padStart(6)} s  ${stage.name}`);
     const verdict = failures.length === 0 ? "passed" : "FAILED";
-    this.#print(`${readFileSync(log, "utf8")}${verdict} ${stage.name} after ${seconds.toFixed(0)} s`);
+    this.#print(`${readFileSync(log, "utf8").trimEnd()}\n${verdict} ${stage.name} after ${seconds.toFixed(0)} s`);
     rmSync(directory, { recursive: true });
     return { hasPassed: failures.length === 0, seconds };
   }
