@@ -38,9 +38,15 @@ export const TARGETS: readonly Target[] = [
   },
   {
     name: "client",
-    refusals: inside("packages/client/src/", "verify/ epochs/abandon-rule epochs/bounds epochs/epochs"),
+    refusals: inside(
+      "packages/client/src/",
+      "verify/ epochs/abandon-rule epochs/bounds epochs/check-link epochs/epochs",
+    ),
     tests: [
-      ...inside("packages/client/test/", "abandon-rule block epoch evidence range-receipt receipt verify"),
+      ...inside(
+        "packages/client/test/",
+        "abandon-rule block check-link epoch evidence proven-epochs range-receipt receipt verify",
+      ),
       ...inside("packages/runtime/test/", "control signed-contents"),
       ...EPOCH_TESTS,
     ],

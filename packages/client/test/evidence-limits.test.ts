@@ -172,6 +172,12 @@ test("a forged certificate convicts in a view that the next epoch has too", () =
   expect(offenceIn({ type: "forged", signed })).toBe("forged-certificate");
 });
 
+test("a forged certificate proves nothing about a view from before its epoch", () => {
+  const contents = { viewChanges: [], prePrepares: [], certificates: [] };
+  const signed = sign<NewView>(1, { type: "new-view", view: view(1), ...contents }, current);
+  expect(() => offenceIn({ type: "forged", signed })).toThrow("no such view");
+});
+
 test("two messages of different epochs convict nobody, even with an equal view and slot", () => {
   const first = proposal({ inView: NEXT_VIEW, seq: 24 });
   const second = proposal({ inView: NEXT_VIEW, seq: 24, batch: B, signers: current });

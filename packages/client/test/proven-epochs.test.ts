@@ -93,3 +93,20 @@ test("a link with a line break is written back without it, and other text is ref
   expect(new Epochs({ ...founded, links: links.map((link) => `${link}\n`) }).file.links).toEqual(links);
   expect(() => new Epochs({ ...founded, links: links.map((link) => `${link}!`) })).toThrow("not base64");
 });
+
+test("a subclass checks every epoch, although the process has verified the same file before", () => {
+  const checked: number[] = [];
+  class Checking extends Epochs {
+    protected override check(next: ClusterConfig): void {
+      checked.push(next.epoch);
+    }
+  }
+  expect([new Epochs(copy()).count, new Checking(copy()).count, checked]).toEqual([4, 4, [1, 2, 3]]);
+});
+
+test("a link that skips an epoch, or that ends one before the first, is not adopted", () => {
+  const [ofFirst = new Uint8Array(), , ofThird = new Uint8Array()] = known.linksAfter(0);
+  const invalid = expect.objectContaining({ code: "RECEIPT_INVALID" });
+  expect(() => new Epochs(founded).adopt(ofThird)).toThrow(invalid);
+  expect(() => new Epochs({ ...founded, epoch: epoch(1) }).adopt(ofFirst)).toThrow(invalid);
+});

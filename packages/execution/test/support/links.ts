@@ -23,18 +23,24 @@ export const timeOf = (seq: number): number => seq * 1_000;
 
 /**
  * Builds a link which proves that an epoch ends with slot `from` and that `next` follows it. Each signer is a replica
- * id and the name of the key that signs for it.
+ * id and the name of the key that signs for it. `falseFields` replace those of the record in the state.
  */
 export async function linkOf(
   { cluster, codec }: Pick<Membership, "cluster" | "codec">,
   from: number,
   next: ClusterConfig,
   signers: readonly Signer[],
+  falseFields: object = {},
 ): Promise<Uint8Array> {
   const state = await openStateOver({ hasher, bucketBits: 6 }, new MemoryBackend());
   state.put(
     epochKey(next.epoch),
-    encodeNextEpoch({ from: seqNum(from), firstView: view(next.epoch * VIEWS_PER_EPOCH), config: next }),
+    encodeNextEpoch({
+      from: seqNum(from),
+      firstView: view(next.epoch * VIEWS_PER_EPOCH),
+      config: next,
+      ...falseFields,
+    }),
   );
   await state.checkpoint(seqNum(from));
   const header: BlockHeader = {
