@@ -148,6 +148,9 @@ describe("answers come with proofs", () => {
     expect(Object.keys(paths)).toEqual(
       expect.arrayContaining(["/api/v1/feed", "/api/v1/cluster-file", "/api/v1/operations"]),
     );
+    // A generated client would wait for ever for the end of a stream.
+    expect(JSON.stringify(Object.values(paths).map(({ get: route }) => route))).not.toContain("text/event-stream");
+    expect(paths["/api/v1/feed"]).toHaveProperty("x-stream.get.responses.200.content.text/event-stream");
     // The parser checks neither a default against its own schema, nor the description against the gateway.
     const examples: Readonly<Record<string, string>> = { "{id}": "alice", "{seq}": "1" };
     for (const [path, { get: route }] of Object.entries(paths)) {

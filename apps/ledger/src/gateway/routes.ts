@@ -280,11 +280,18 @@ export function createApi(source: Source, guard: GatewayGuard): OpenAPIHono {
   return app;
 }
 
-export const describeApi = (app: OpenAPIHono): ReturnType<NonNullable<GatewayRoutes["openApi"]>> =>
-  app.getOpenAPI31Document({
+export function describeApi(app: OpenAPIHono): ReturnType<NonNullable<GatewayRoutes["openApi"]>> {
+  const { paths, ...document } = app.getOpenAPI31Document({
     openapi: "3.1.0",
     info: { title: "Narses ledger", version: "1", description: DESCRIPTION },
   });
+  // A generated call would wait for ever for the end of the feed, so it stands in an extension that generators skip.
+  const feed = {
+    description: "x-stream describes a response that never ends. Read it with a client for server-sent events.",
+    "x-stream": paths?.[ROUTES.feed.path],
+  };
+  return { ...document, paths: { ...paths, [ROUTES.feed.path]: feed } };
+}
 
 /** Names the parameters that a list has ignored. Refusing them would break callers that earlier releases served. */
 function withIgnored<T extends Listed>(context: Context, known: object, list: T): T {

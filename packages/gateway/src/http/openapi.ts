@@ -3,6 +3,7 @@ import { LIVE_STREAM_QUESTIONS_MAX } from "@narses/client/internal";
 import { GATEWAY_PAGE_EVENTS_MAX } from "./event-streams.ts";
 import { jsonSchemaOf, type Schemas } from "./json-schema.ts";
 import type { GatewayRoutes } from "./options.ts";
+import { ComponentNames, componentsOf } from "./schema-components.ts";
 import { GATEWAY_OPERATIONS_MAX } from "./signing-routes.ts";
 
 type Part = Readonly<Record<string, unknown>>;
@@ -30,6 +31,20 @@ function route(operationId: string, summary: string, success: Part, rest: Part =
 
 const body = (description: string, schema: Part): Part => ({
   requestBody: { required: true, ...json(description, schema) },
+});
+
+const stream = (description: string): Part => ({
+  description: `${description} An event named failure ends the stream.`,
+  content: { "text/event-stream": { schema: text } },
+});
+
+/**
+ * OpenAPI 3.1 cannot say that a response never ends, so a generated call would wait for ever for the whole body. A
+ * stream is therefore described in an extension of its path, which generators skip.
+ */
+const withStream = (method: string, operation: Part): Part => ({
+  description: "x-stream describes a response that never ends. Read it with a client for server-sent events.",
+  "x-stream": { [method]: operation },
 });
 
 const FAILURE = { code: text, message: text, field: text, seq: count, receipt: base64 };
@@ -81,22 +96,21 @@ const SIGNING = {
 };
 
 const CHANGED = { type: "array", items: object({ index: count, result: {}, error: ERROR }, "index") };
-const LIVE_UPDATE = object({ seq: count, answers: CHANGED }, "seq", "answers");
+const RULES_VERSION = { ...count, description: "the version of the application's rules" };
+const LIVE_UPDATE = object({ seq: count, version: RULES_VERSION, answers: CHANGED }, "seq", "answers");
 const QUESTIONS = { type: "array", items: ref("Question"), minItems: 1, maxItems: LIVE_STREAM_QUESTIONS_MAX };
 const LIVE = {
-  "/query/live": {
-    post: route(
+  "/query/live": withStream(
+    "post",
+    route(
       "queryLive",
       "the answers of the gateway's mirror, and new ones whenever they change, as server-sent events",
-      {
-        description:
-          "Each event's data is a GatewayLiveUpdate. The first has all answers, and later ones have those that changed. " +
-          "An event named failure ends the stream.",
-        content: { "text/event-stream": { schema: text } },
-      },
+      stream(
+        "Each event's data is a GatewayLiveUpdate. The first has all answers, and later ones have those that changed.",
+      ),
       body("the questions", object({ questions: QUESTIONS }, "questions")),
     ),
-  },
+  ),
 };
 
 const EVENT = { id: text, seq: count, index: count, time: count, client: { type: ["string", "null"] }, event: {} };
@@ -107,12 +121,34 @@ const PAGE = {
 };
 const LIMIT = { ...count, minimum: 1, maximum: GATEWAY_PAGE_EVENTS_MAX };
 const TICKET = object({ ticket: text, expires: count }, "ticket", "expires");
+const EVENTS_START = [
+  parameter("query", "from", count, "the first block; by default the events begin now"),
+  parameter("query", "after", text, "the id of the last event that was processed, such as 7:0"),
+  parameter("header", "Last-Event-ID", text, "the same as after; it overrides both parameters"),
+];
+const WITH_TICKET = parameter("query", "ticket", text, "a ticket in place of the token");
+const WITH_LIMIT = parameter(
+  "query",
+  "limit",
+  LIMIT,
+  "the most events of the page; without it, the answer is a stream",
+);
 const EVENTS = {
-  description: "Each event's data is { id, seq, index, time, client, event }. An event named failure ends the stream.",
-  content: {
-    "text/event-stream": { schema: text },
-    "application/json": { schema: object(PAGE, ...Object.keys(PAGE)) },
-  },
+  get: route(
+    "events",
+    "one page of the application's events, in order",
+    json("pass its next as after to get the following page", object(PAGE, ...Object.keys(PAGE))),
+    { parameters: [...EVENTS_START, { ...WITH_LIMIT, required: true }, WITH_TICKET] },
+  ),
+  ...withStream(
+    "get",
+    route(
+      "eventStream",
+      "the application's events in order, as server-sent events, if the request has no limit",
+      stream("Each event's data is { id, seq, index, time, client, event }."),
+      { parameters: [...EVENTS_START, WITH_TICKET] },
+    ),
+  ),
 };
 const OUTCOMES = object({ outcomes: { type: "array", items: ref("GatewayOutcome") } }, "outcomes");
 const RECEIPT = object({ type: text, version: count, cluster: text, block: count, receipt: base64 }, "receipt");
@@ -139,17 +175,7 @@ const COMMON = {
       ),
     ),
   },
-  "/events": {
-    get: route("events", "the application's events in order, as server-sent events", EVENTS, {
-      parameters: [
-        parameter("query", "from", count, "the first block; by default the stream begins now"),
-        parameter("query", "after", text, "the id of the last event that was processed, such as 7:0"),
-        parameter("header", "Last-Event-ID", text, "the same as after; it overrides both parameters"),
-        parameter("query", "limit", LIMIT, "returns one page as JSON instead of a stream; pass its next as after"),
-        parameter("query", "ticket", text, "a ticket in place of the token"),
-      ],
-    }),
-  },
+  "/events": EVENTS,
   "/events/ticket": {
     post: route("eventTicket", "a ticket with which an EventSource reads /events", json("valid for a day", TICKET)),
   },
@@ -171,13 +197,6 @@ const COMMON = {
   "/status": { get: route("status", "the cluster's id and last block", json("a quorum answers", STATUS)) },
 };
 
-/** A schema's references start at its own root, which is no longer the root of the document. */
-function placed(name: string, schema: Part): Part {
-  const moved = (key: string, value: unknown): unknown =>
-    key === "$ref" && typeof value === "string" ? value.replace(/^#/, `#/components/schemas/${name}`) : value;
-  return { [name]: JSON.parse(JSON.stringify(schema), moved) as unknown };
-}
-
 export interface DocumentParts {
   /** Whether the gateway has `/submit` and `/query`. */
   readonly signs: boolean;
@@ -187,9 +206,11 @@ export interface DocumentParts {
 }
 
 export function openApiDocument({ signs, hasMirror = false, app, further }: DocumentParts): Part {
+  const fixed = { ...further?.components?.schemas, ...SCHEMAS };
+  const names = new ComponentNames([...Object.keys(fixed), "Operation", "Question", "GatewayLiveUpdate"]);
   const own = signs && {
-    ...placed("Operation", jsonSchemaOf(app?.operation)),
-    ...placed("Question", jsonSchemaOf(app?.question)),
+    ...componentsOf("Operation", jsonSchemaOf(app?.operation), names),
+    ...componentsOf("Question", jsonSchemaOf(app?.question), names),
     ...(hasMirror && { GatewayLiveUpdate: LIVE_UPDATE }),
   };
   return {
@@ -199,7 +220,7 @@ export function openApiDocument({ signs, hasMirror = false, app, further }: Docu
     security: [{}, { token: [] }], // Only a gateway that was started with --tokens needs one.
     paths: { ...further?.paths, ...(signs && SIGNING), ...(signs && hasMirror && LIVE), ...COMMON },
     components: {
-      schemas: { ...further?.components?.schemas, ...SCHEMAS, ...own },
+      schemas: { ...fixed, ...own },
       securitySchemes: { token: { type: "http", scheme: "bearer" } },
     },
   };
