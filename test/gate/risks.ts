@@ -227,8 +227,14 @@ const USERS: readonly Risk[] = [
       ...packages("mirror connect"),
       ...src("client", "blocks/ events/ live/ sources/"),
       ...src("cli", "gateway-"),
+      ...src("core", "application/pinned-page application/table"),
     ],
-    run: [...testsOf("narses", "follow live"), ...testsOf("cli", "gateway-live"), ...slow("packages/narses")],
+    run: [
+      ...testsOf("narses", "follow live"),
+      ...long("test/docs/", "paging"),
+      ...testsOf("cli", "gateway-live"),
+      ...slow("packages/narses"),
+    ],
   },
   {
     name: "The HTTP gateway fails a program or a page.",

@@ -71,3 +71,4 @@ export { releaseNeededBy, requireKnownParameters, skippableIn, typoHint } from "
 export type { Sketch, SketchHost, SketchMessage } from "./ports/sketch.ts";
 export { copyInto } from "./values/slab.ts";
 export { fitsSlot, isSessionNumber, SESSION_ANCHORS } from "./protocol/session-number.ts";
+export { defineTableWithoutPinning } from "./application/table.ts";

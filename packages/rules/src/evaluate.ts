@@ -2,7 +2,7 @@
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
 import { NarsesError, type Application } from "@narses/core";
-import { FROM_NARSES, FROM_NODE } from "./provided.ts";
+import { FROM_NARSES, FROM_NARSES_0_7, FROM_NODE, NARSES_0_7 } from "./provided.ts";
 
 const requireOfNode = createRequire(import.meta.url);
 /** Unlike `vm`, an indirect `eval` lets Node apply the file's source map to stack traces. */
@@ -10,6 +10,7 @@ const evaluateGlobally = eval;
 
 function provide(name: string): unknown {
   if (name === "narses") return FROM_NARSES;
+  if (name === NARSES_0_7) return FROM_NARSES_0_7;
   if (FROM_NODE.includes(name.replace(/^node:/, ""))) return requireOfNode(name);
   throw new TypeError(`rules cannot load the module ${name}`);
 }

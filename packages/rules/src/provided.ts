@@ -22,6 +22,7 @@ import {
   SchemaMismatch,
   toHex,
 } from "@narses/core";
+import { defineTableWithoutPinning } from "@narses/core/internal";
 import { hasher, verifyingKey } from "@narses/crypto";
 
 /** The exports of `narses` and `narses/protocol` that rules may import. */
@@ -34,7 +35,7 @@ export const FROM_NARSES: Readonly<Record<string, unknown>> = Object.freeze({
   declareTypes,
   defineApplication,
   defineStateMachine,
-  defineTable,
+  defineTable: defineTableWithoutPinning,
   faultsTolerated,
   fromHex,
   hasher,
@@ -47,6 +48,10 @@ export const FROM_NARSES: Readonly<Record<string, unknown>> = Object.freeze({
   toHex,
   verifyingKey,
 });
+
+/** A file takes from this module what release 0.7 has added. An older release cannot load such a file. */
+export const NARSES_0_7 = "narses@0.7";
+export const FROM_NARSES_0_7: Readonly<Record<string, unknown>> = Object.freeze({ defineTable });
 
 /** The modules of Node that rules may import. None of them reaches a file or the network. */
 export const FROM_NODE: readonly string[] = ["assert", "assert/strict", "buffer", "crypto", "events", "util"];

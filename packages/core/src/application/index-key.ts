@@ -47,12 +47,12 @@ export const utf8Length = (text: string): number => encodeURIComponent(text).rep
 export const encodeCursor = (text: string): string =>
   encodeURIComponent(text).replaceAll("_", "%5F").replaceAll("%", "_");
 
-export function decodeCursor(cursor: string, index: string): string {
+export function decodeCursor(cursor: string, index: string, option = "after"): string {
   try {
     const text = decodeURIComponent(cursor.replaceAll("_", "%"));
     if (text.includes(KEY_END)) return text;
   } catch {
     // The text of this error depends on the version of Node.
   }
-  throw new AppRejection("VALUE_INVALID", "after must be the cursor of a row that find has returned", { index });
+  throw new AppRejection("VALUE_INVALID", `${option} must be the cursor of a row that find has returned`, { index });
 }

@@ -139,7 +139,7 @@ export function* allEntries(
 const HIGHEST = 0x10_ffff;
 
 /** Returns the lowest string above all strings that begin with `prefix`, or undefined if there is none. */
-function behindPrefix(prefix: string): string | undefined {
+export function behindPrefix(prefix: string): string | undefined {
   const characters = [...prefix];
   for (let last = characters.pop(); last !== undefined; last = characters.pop()) {
     const code = last.codePointAt(0) ?? HIGHEST;

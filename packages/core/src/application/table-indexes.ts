@@ -17,6 +17,7 @@ import {
   utf8Length,
 } from "./index-key.ts";
 import { keysOfStore } from "./key-range.ts";
+import { pinnedPage, type PageEnd } from "./pinned-page.ts";
 import { atOnce } from "./synchronous.ts";
 
 const ROOT = "#index/";
@@ -39,6 +40,11 @@ export interface Search<Key> {
   readonly to?: Key | undefined;
   /** The `cursor` of the last row of the previous page. */
   readonly after?: string | undefined;
+  /**
+   * Pins the page, so that it ends at this `cursor`, inclusive, even if that row is gone. A page that has more than
+   * `limit` rows is then refused with RANGE_TOO_LONG, whose `data.splitAt` is a cursor at which to divide it.
+   */
+  readonly throughCursor?: string | undefined;
   readonly reverse?: boolean | undefined;
   /** The most rows to return, from 1 to 1,000. */
   readonly limit: number;
@@ -61,12 +67,21 @@ const incomplete = ({ name }: Index): AppRejection =>
     { index: name },
   );
 
+/** `base` begins every entry of the index, and `common` every entry that `equals` selects. */
+function endOf(cursor: string, index: string, base: string, common: string): PageEnd {
+  const option = "throughCursor";
+  const key = base + decodeCursor(cursor, index, option);
+  if (key.startsWith(common)) return { key, option, positionOf: (entry) => encodeCursor(entry.slice(base.length)) };
+  throw new AppRejection("VALUE_INVALID", `${option} must be the cursor of a row that equals selects`, { index });
+}
+
 export class TableIndexes {
   readonly #prefix: string;
   readonly #root: string;
   readonly #indexes: readonly Index[];
+  readonly #pinsPages: boolean;
 
-  constructor(prefix: string, indexes: readonly Index[]) {
+  constructor(prefix: string, indexes: readonly Index[], pinsPages: boolean) {
     if (indexes.length > 0 && ROOT.startsWith(prefix.slice(0, ROOT.length)))
       throw new TypeError(`indexes are stored under "${ROOT}", so a table with an index needs another prefix`);
     if (new Set(indexes.map(({ name }) => name)).size < indexes.length)
@@ -74,6 +89,7 @@ export class TableIndexes {
     this.#prefix = prefix;
     this.#root = ROOT + encodeText(prefix);
     this.#indexes = indexes;
+    this.#pinsPages = pinsPages;
   }
 
   /** Stores a row, or removes it if `value` is undefined. All checks come first, as a handler may catch a refusal. */
@@ -104,7 +120,7 @@ export class TableIndexes {
     const index = this.#indexes.find((each) => each.name === name);
     if (index === undefined) throw new TypeError(`the table "${this.#prefix}" has no index "${name}"`);
     const { equals, from, to, after, reverse = false, limit, ...others } = search;
-    const [misspelt] = Object.keys(others);
+    const [misspelt] = Object.keys(others).filter((option) => !this.#pinsPages || option !== "throughCursor");
     if (misspelt !== undefined) throw new TypeError(`find has no option "${misspelt}"`);
     if (this.#progress(store).progress.get(labelOf(index)) !== "complete") throw incomplete(index);
     const base = this.#baseOf(labelOf(index));
@@ -115,13 +131,15 @@ export class TableIndexes {
       if (bound.startsWith(common)) return bound;
       throw new TypeError("find: `from` and `to` must begin with the parts of `equals`");
     };
-    const entries = store.range({
+    const range = {
       from: from === undefined ? common : boundAt(from),
       to: to === undefined ? common + ABOVE_PARTS : boundAt(to),
       ...(after !== undefined && { after: base + decodeCursor(after, name) }),
       reverse,
       limit,
-    });
+    };
+    const end = this.#pinsPages ? search.throughCursor : undefined;
+    const entries = end === undefined ? store.range(range) : pinnedPage(store, range, endOf(end, name, base, common));
     return entries.map((entry) => {
       const id = entry.value as string;
       const value = store.get(this.#prefix + id);

@@ -1,7 +1,16 @@
 /** Gives a type to the values that a state machine stores under one prefix. */
-import type { AppReader, AppStore, KeyRange, OrderedReader, OrderedStore } from "./application.ts";
+import {
+  AppRejection,
+  type AppEntry,
+  type AppReader,
+  type AppStore,
+  type KeyRange,
+  type OrderedReader,
+  type OrderedStore,
+} from "./application.ts";
 import type { IndexKey } from "./index-key.ts";
 import { allEntries } from "./key-range.ts";
+import { pinnedPage } from "./pinned-page.ts";
 import { storable } from "./storable.ts";
 import { TableIndexes, type Index, type Search } from "./table-indexes.ts";
 
@@ -23,8 +32,15 @@ export interface Table<Value> {
   put(store: AppStore, id: string, value: Value): void;
   /** Removes a row. Nothing happens if there is no such row. */
   delete(store: AppStore, id: string): void;
-  /** Returns one page of rows in order of id. Pass the last id of a page as `after` to get the next page. */
-  page(store: OrderedReader, page: Pick<KeyRange, "after" | "reverse"> & { readonly limit: number }): Row<Value>[];
+  /**
+   * Returns one page of rows in order of id. Pass the last id of a page as `after` to get the next page. `throughId`
+   * pins the page, so that it ends at that id, inclusive.
+   * @throws AppRejection RANGE_TOO_LONG if a pinned page has more than `limit` rows. Divide it at `data.splitAt`.
+   */
+  page(
+    store: OrderedReader,
+    page: Pick<KeyRange, "after" | "reverse"> & { readonly limit: number; readonly throughId?: string | undefined },
+  ): Row<Value>[];
   /** Returns all rows in order of id. */
   all(store: OrderedReader): Row<Value>[];
 }
@@ -83,11 +99,30 @@ const BUILD_ROWS_DEFAULT = 200;
  * const balance = accounts.get(store, "alice")?.balance ?? 0;
  */
 export function defineTable<Value>(prefix: string): IndexedTable<Value> {
-  return tableWith(prefix, []);
+  return tableWith(prefix, [], true);
 }
 
-function tableWith<Value, Keys>(prefix: string, list: readonly Index[]): IndexedTable<Value, Keys> {
-  const indexes = new TableIndexes(prefix, list);
+/**
+ * Defines a table that takes `throughCursor` and `throughId` for unknown options, as release 0.6 does. A rules file
+ * that 0.6 can load gets such tables, because its handlers may pass on whatever options a client sends.
+ */
+export function defineTableWithoutPinning<Value>(prefix: string): IndexedTable<Value> {
+  return tableWith(prefix, [], false);
+}
+
+function entriesOf(
+  store: OrderedReader,
+  { throughId, ...range }: KeyRange & { readonly prefix: string; readonly throughId?: string | undefined },
+): readonly AppEntry[] {
+  const { prefix } = range;
+  if (throughId === undefined) return store.range(range);
+  if (typeof throughId !== "string") throw new AppRejection("VALUE_INVALID", "throughId must be the id of a row");
+  const positionOf = (key: string): string => key.slice(prefix.length);
+  return pinnedPage(store, range, { key: prefix + throughId, option: "throughId", positionOf });
+}
+
+function tableWith<Value, Keys>(prefix: string, list: readonly Index[], pinsPages: boolean): IndexedTable<Value, Keys> {
+  const indexes = new TableIndexes(prefix, list, pinsPages);
   const rowOf = ({ key, value }: { readonly key: string; readonly value: unknown }): Row<Value> => ({
     id: key.slice(prefix.length),
     value: value as Value,
@@ -96,10 +131,13 @@ function tableWith<Value, Keys>(prefix: string, list: readonly Index[]): Indexed
     get: (store, id) => store.get(prefix + id) as Value | undefined,
     put: (store, id, value) => store.put(prefix + id, storable(value, "value")),
     delete: (store, id) => store.delete(prefix + id),
-    page: (store, { after, ...page }) =>
-      store.range({ ...page, prefix, ...(after !== undefined && { after: prefix + after }) }).map(rowOf),
+    page: (store, { after, ...page }) => {
+      const range = { ...page, prefix, ...(after !== undefined && { after: prefix + after }) };
+      return (pinsPages ? entriesOf(store, range) : store.range(range)).map(rowOf);
+    },
     all: (store) => Array.from(allEntries(store, { prefix }), rowOf),
-    withIndex: (name, keyOf, { unique = false } = {}) => tableWith(prefix, [...list, { name, keyOf, unique }]),
+    withIndex: (name, keyOf, { unique = false } = {}) =>
+      tableWith(prefix, [...list, { name, keyOf, unique }], pinsPages),
     find: (store, index, search) => indexes.find(store, index, search) as (Row<Value> & { cursor: string })[],
     buildIndexes: (store, limit = BUILD_ROWS_DEFAULT) => indexes.build(store, limit),
     // Calls of the store count as work, so a table without indexes must make no further ones.

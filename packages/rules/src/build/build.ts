@@ -10,6 +10,7 @@ import { isolated, noteWhileLoading, UNKNOWN } from "@narses/execution/internal"
 import { evaluatorOf } from "../evaluate.ts";
 import { withFixedMath, withMathOfNode } from "./arithmetic.ts";
 import { bundleRules, refusal, type Bundle } from "./bundle.ts";
+import { withNeededRelease } from "./needed-release.ts";
 import { renamingWarnings } from "./renamed.ts";
 import { syncNames } from "./sync-names.ts";
 
@@ -34,7 +35,8 @@ const ATTRIBUTES = "* -text\n";
  */
 function tryLoading(entry: string, { text, map, sources }: Bundle): { app: Application; warnings: readonly string[] } {
   const positions = new SourceMap(map as SourceMapPayload);
-  const { value: app, findings } = noteWhileLoading(() => isolated(evaluatorOf(withFixedMath(text), entry)).value);
+  const evaluate = evaluatorOf(withNeededRelease(withFixedMath(text)), entry);
+  const { value: app, findings } = noteWhileLoading(() => isolated(evaluate).value);
   const placed = findings.flatMap(({ api, why, caller }) => {
     if (caller.file !== pathToFileURL(entry).href) return [];
     const origin = positions.findEntry(caller.line - 1, caller.column - 1);
@@ -76,8 +78,10 @@ export async function buildRules(
   const file = join(folder, name);
   const ending = `//# sourceMappingURL=${name}.map\n`;
   const found = existsSync(file) ? readFileSync(file, "utf8") : undefined;
-  // A cluster may have approved the file that release 0.5 has made of this very source.
-  const text = found === withMathOfNode(bundle.text) + ending ? found : withFixedMath(bundle.text) + ending;
+  const unmarked = withFixedMath(bundle.text) + ending;
+  // A cluster may have approved the file that release 0.5 or 0.6 has made of this very source.
+  const isOfOlderRelease = found === withMathOfNode(bundle.text) + ending || found === unmarked;
+  const text = isOfOlderRelease ? found : withNeededRelease(unmarked);
   const isNew = found !== text;
   if (isNew && found !== undefined && !replace) {
     const problem =
