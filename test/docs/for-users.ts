@@ -62,6 +62,8 @@ export const USER_LIMITS: Readonly<Record<string, readonly string[]>> = {
     "CLUSTER_FILE_BYTES_MAX",
     "FRAME_BYTES_MAX",
     "FRAME_RATE_MIN",
+    "NEGOTIATION_BYTES_MAX",
+    "network/WEBSOCKET_MESSAGE_BYTES_MAX",
     "CACHE_BYTES_MIN",
     "WITHDRAWALS_MAX",
     "SNAPSHOT_TAKERS_MAX",

@@ -1,4 +1,4 @@
-/** The transport's limits, and what happens at each. All are options. The defaults suit both a LAN and loopback. */
+/** The transport's limits, and what happens at each. Most are options. The defaults suit both a LAN and loopback. */
 import { FRAME_BYTES_MAX, NarsesError } from "@narses/core";
 
 /** The size limits and timeouts of a transport. */
@@ -25,7 +25,10 @@ export interface NetworkLimits {
   readonly clientConnectionsMax: number;
   /** The most connections that one host may open per second. Further ones are refused before any cryptography. */
   readonly connectionsPerSecondMax: number;
-  /** The most connections that may be in their noise handshake at once. Further ones are refused. */
+  /**
+   * The most connections that may be in their noise handshake at once. Further ones are refused. As many again may wait
+   * at each WebSocket port before their HTTP upgrade, where the oldest makes room.
+   */
   readonly pendingConnectionsMax: number;
   /** TCP, noise and yamux together must be up within this time. */
   readonly dialMs: number;
@@ -50,6 +53,18 @@ export interface NetworkLimits {
 
 /** The slowest rate, in bytes per second, at which a large frame still meets its deadline (0.5 Mbit/s). */
 export const FRAME_RATE_MIN: number = 64 << 10;
+
+/**
+ * The most bytes that a replica takes from a new connection until it is encrypted, and from a new stream until its
+ * protocol is agreed. A correct peer sends less than 1 KiB. A peer that sends more than the limit is disconnected.
+ */
+export const NEGOTIATION_BYTES_MAX: number = 4 << 10;
+
+/**
+ * The largest WebSocket message that a replica accepts. A peer that announces a larger one is disconnected. A larger
+ * frame travels in many messages.
+ */
+export const WEBSOCKET_MESSAGE_BYTES_MAX: number = 2 << 20;
 
 export const DEFAULT_LIMITS: NetworkLimits = {
   replicaFrameBytesMax: FRAME_BYTES_MAX,

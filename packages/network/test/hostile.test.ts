@@ -210,6 +210,8 @@ describe("a hostile peer", () => {
     const cluster = await clusterOf(await reservePorts(1));
     const { log } = await net.replica(cluster, 0);
     const { connection } = await net.dial(cluster, 0, strangerSeed(1));
+    // Until the replica has answered once, a flood would meet the limit of the negotiation instead.
+    await expect(connection.newStream("/unknown")).rejects.toThrow();
     const gone = closed(connection);
     const maConn = Reflect.get(connection, "maConn") as object;
     (Reflect.get(maConn, "socket") as { pause(): void }).pause();

@@ -43,6 +43,8 @@ export interface Fixture {
     protocol: string,
     onStream: (stream: Stream, connection: Connection) => void,
   ): Promise<void>;
+  /** A libp2p node of its own that has no connection yet. */
+  node(seed: Uint8Array): Promise<Libp2p>;
   dial(cluster: ClusterConfig, to: number, seed: Uint8Array): Promise<{ node: Libp2p; connection: Connection }>;
 }
 
@@ -66,14 +68,19 @@ export function fixture(): Fixture {
     running.add({ stop: async () => node.stop() });
     return node;
   };
-  const dial: Fixture["dial"] = async (cluster, to, seed) => {
+  const startedNode: Fixture["node"] = async (seed) => {
     const node = await rawNode(seed, []);
     await node.start();
+    return node;
+  };
+  const dial: Fixture["dial"] = async (cluster, to, seed) => {
+    const node = await startedNode(seed);
     const connection = await node.dial(multiaddr(cluster.replicas[to]?.addresses[0] ?? ""), { force: true });
     return { node, connection };
   };
   return {
     dial,
+    node: startedNode,
     async replica(cluster, i, options = {}) {
       const probe = new Probe();
       const log = new LogProbe();

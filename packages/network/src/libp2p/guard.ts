@@ -9,9 +9,10 @@
  * peer reads nothing, and lets a connection open streams without limit. Any peer could exhaust our memory in these
  * three ways, so the limits are checked before yamux sees the bytes.
  */
-import type { ConnectionEncrypter, MessageStream, StreamMuxer, StreamMuxerFactory } from "@libp2p/interface";
+import type { ConnectionEncrypter, MessageStream, Stream, StreamMuxer, StreamMuxerFactory } from "@libp2p/interface";
 
 import { reset } from "../connections/describe.ts";
+import { NEGOTIATION_BYTES_MAX } from "../limits.ts";
 import { noteMuxer, noteSecured } from "./fast-path.ts";
 
 /**
@@ -131,6 +132,26 @@ export class MuxInspector {
   }
 }
 
+/** The private method through which a libp2p stream or connection gets its bytes. A test detects its removal. */
+interface Receiving {
+  onData(data: { readonly byteLength: number }): void;
+}
+
+/**
+ * Bounds what a peer sends until `isAgreed`. multistream-select answers any number of proposals without yielding to the
+ * event loop, so a stranger could keep the process busy for seconds with each message.
+ */
+export function limitNegotiation(stream: MessageStream, isAgreed: () => boolean, drop: (reason: string) => void): void {
+  const receiving = stream as MessageStream & Receiving;
+  const onData = receiving.onData.bind(receiving);
+  let bytes = 0;
+  receiving.onData = (data) => {
+    if (!isAgreed()) bytes += data.byteLength;
+    if (bytes <= NEGOTIATION_BYTES_MAX) onData(data);
+    else if (stream.status === "open") drop(`sent more than ${NEGOTIATION_BYTES_MAX} bytes to agree on a protocol`);
+  };
+}
+
 /** Wraps a muxer: connections whose peer breaks one of the bounds above are reset, and reported. */
 export function guarded<C>(
   muxer: (components: C) => StreamMuxerFactory,
@@ -157,7 +178,12 @@ export function guarded<C>(
             if (problem !== undefined) return drop(problem);
           }
         });
-        const created = inner.createStreamMuxer(connection);
+        const created = inner.createStreamMuxer(connection) as StreamMuxer & { onRemoteStream(stream: Stream): void };
+        const accept = created.onRemoteStream.bind(created);
+        created.onRemoteStream = (stream) => {
+          limitNegotiation(stream, () => stream.protocol !== "", drop);
+          accept(stream);
+        };
         noteMuxer(created, connection);
         return created;
       },

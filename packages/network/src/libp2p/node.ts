@@ -10,8 +10,8 @@ import { noiseCrypto } from "#noise-crypto";
 import { tcpTransport } from "#tcp";
 import { describe, reset, settledWithin } from "../connections/describe.ts";
 import { guarded, joined, STREAMS_PER_CONNECTION_MAX } from "./guard.ts";
-import { withDeadline } from "./websocket-deadline.ts";
-import { withErrorsHandled } from "./websocket-errors.ts";
+import { withSocketsClosed } from "./sockets.ts";
+import { bounded } from "./websockets.ts";
 import type { NetworkLimits } from "../limits.ts";
 
 /** `stopNode` waits up to `FLUSH_MS` for queues to empty, then up to `STOP_MS` for libp2p. */
@@ -30,7 +30,7 @@ interface NodeOptions {
   /** The most connections, inbound and outbound together. */
   readonly connectionsMax: number;
   readonly gater?: ConnectionGater;
-  /** Called when a peer exceeded a muxer limit and was disconnected. */
+  /** Called when a peer exceeded a limit of the muxer or of a negotiation, and was disconnected. */
   readonly onMisbehaviour: (reason: string) => void;
 }
 
@@ -50,8 +50,8 @@ export async function createNode(options: NodeOptions): Promise<Libp2p> {
     privateKey: options.privateKey,
     addresses: { listen: [...options.listen] },
     transports: [
-      ...(tcp === undefined ? [] : [noting(tcp, refused)]),
-      noting(withDeadline(withErrorsHandled(webSockets()), limits.dialMs), refused),
+      ...(tcp === undefined ? [] : [noting(withSocketsClosed(tcp, options.onMisbehaviour), refused)]),
+      noting(withSocketsClosed(bounded(webSockets(), limits), options.onMisbehaviour), refused),
     ],
     connectionEncrypters: [joined(noise({ crypto: noiseCrypto }))],
     streamMuxers: [guarded(yamux({ maxInboundStreams: streams, maxOutboundStreams: streams }), options.onMisbehaviour)],

@@ -142,7 +142,9 @@ export class Inbound {
   tick(): void {
     const { clock, limits } = this.#options.context;
     for (const entry of this.#entries.values()) {
-      if (entry.connection.status !== "open") this.#gone(entry.connection);
+      const { status } = entry.connection;
+      // A closing connection still has its socket, so it still counts.
+      if (status !== "open" && status !== "closing") this.#gone(entry.connection);
       else if (!entry.hasStream && clock.ms - entry.openedMs >= 2 * limits.handshakeMs) {
         this.#drop(entry.connection, `opened no stream within ${2 * limits.handshakeMs} ms`);
       }

@@ -1,0 +1,98 @@
+/**
+ * Bounds libp2p's websocket transport. By itself, its listener accepts any number of connections, waits for ever for
+ * their requests, buffers messages of 100 MiB, and leaves errors without a listener, which ends the process.
+ */
+import type { Server, Socket } from "node:net";
+import type { AbortOptions, Listener, Transport } from "@libp2p/interface";
+import { ignore } from "../connections/describe.ts";
+import { WEBSOCKET_MESSAGE_BYTES_MAX, type NetworkLimits } from "../limits.ts";
+
+export interface AnyWebSocket {
+  addEventListener(event: "close" | "error", listener: () => void): void;
+  close(): void;
+  /** Only `ws` has this. A standard WebSocket can only begin a close, which its platform completes. */
+  terminate?(): void;
+}
+
+export function endWebSocket(websocket: AnyWebSocket): void {
+  if (websocket.terminate === undefined) websocket.close();
+  else websocket.terminate();
+}
+
+interface InboundWebSocket {
+  on(event: "error", listener: () => void): void;
+  terminate(): void;
+}
+
+/** The listener has no options for these bounds, so this code uses its private parts. Tests detect their removal. */
+interface WebSocketListener extends Listener {
+  readonly server: Server;
+  readonly wsServer: { readonly options: { maxPayload: number } };
+  onWsServerConnection(websocket: InboundWebSocket, request: { readonly socket: Socket }): void;
+}
+
+function boundListener(listener: WebSocketListener, { dialMs, pendingConnectionsMax }: NetworkLimits): Listener {
+  /** The connections that are no websockets yet, oldest first. libp2p counts only the others. */
+  const waiting = new Map<Socket, NodeJS.Timeout>();
+  const forget = (socket: Socket): void => {
+    clearTimeout(waiting.get(socket));
+    waiting.delete(socket);
+  };
+  listener.wsServer.options.maxPayload = WEBSOCKET_MESSAGE_BYTES_MAX;
+  // A failure to accept one connection leaves the port open. `listen` reports its own errors.
+  listener.server.on("error", ignore);
+  listener.server.on("connection", (socket) => {
+    const [oldest] = waiting.keys();
+    if (oldest !== undefined && waiting.size >= pendingConnectionsMax) forget(oldest.destroy());
+    const timer = setTimeout(() => socket.destroy(), dialMs);
+    waiting.set(socket, timer);
+    socket.once("close", () => forget(socket));
+  });
+  const accept = listener.onWsServerConnection.bind(listener);
+  listener.onWsServerConnection = (websocket, request) => {
+    forget(request.socket);
+    // Any visitor can cause an error, with a frame that the websocket protocol forbids.
+    websocket.on("error", () => websocket.terminate());
+    accept(websocket, request);
+  };
+  const close = listener.close.bind(listener);
+  listener.close = () => {
+    for (const socket of waiting.keys()) socket.destroy();
+    return close();
+  };
+  return listener;
+}
+
+/** The private method with which the websocket transport opens a websocket. A test detects its removal. */
+const CONNECT = "_connect";
+type Connect = (address: unknown, options: AbortOptions) => Promise<AnyWebSocket>;
+
+/** The transport forgets a websocket whose dial is aborted. This closes it if it opens after all. */
+function closeLateWebSockets(transport: Transport & { [CONNECT]?: Connect }): void {
+  const connect = transport[CONNECT]?.bind(transport);
+  if (connect === undefined) return;
+  transport[CONNECT] = (address, { signal, ...options }) =>
+    new Promise((resolve, reject) => {
+      signal?.throwIfAborted();
+      const abort = (): void => reject(new Error(`could not connect to ${String(address)}`));
+      signal?.addEventListener("abort", abort);
+      connect(address, options)
+        .then((websocket) => {
+          websocket.addEventListener("error", ignore);
+          if (signal?.aborted === true) endWebSocket(websocket);
+          else resolve(websocket);
+        }, reject)
+        .finally(() => signal?.removeEventListener("abort", abort));
+    });
+}
+
+/** Wraps the websocket transport. */
+export function bounded<C>(create: (components: C) => Transport, limits: NetworkLimits): (components: C) => Transport {
+  return (components) => {
+    const transport = create(components);
+    closeLateWebSockets(transport);
+    const createListener = transport.createListener.bind(transport);
+    transport.createListener = (options) => boundListener(createListener(options) as WebSocketListener, limits);
+    return transport;
+  };
+}
