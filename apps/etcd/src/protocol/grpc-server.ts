@@ -5,7 +5,7 @@
  * A connection keeps HTTP/2's default window of 64 KiB. A larger one fills the blocks better and saves CPU time, but
  * each checkpoint then covers more writes, which lengthens its pause and costs memory.
  */
-import { createServer, type IncomingHttpHeaders, type ServerHttp2Stream } from "node:http2";
+import { createServer, type IncomingHttpHeaders, type ServerHttp2Session, type ServerHttp2Stream } from "node:http2";
 import type { Socket } from "node:net";
 import { decode, encode, encodeInSteps } from "./binary-codec.ts";
 import { OpenCall, type Dispatcher, type Peer, type Received } from "./dispatch.ts";
@@ -15,6 +15,8 @@ import type { Method, StreamMethod, UnaryMethod } from "./methods.ts";
 import { withPlainHeaders } from "./plain-headers.ts";
 import { EtcdError } from "./service.ts";
 
+/** The time in which a new connection must send its first bytes or its settings, and a request its headers. */
+export const GREETING_MS = 60_000;
 const STREAMS_PER_CONNECTION_MAX = 16_384;
 /** A connection may cancel all its calls at once, and then this many a second. More close it. Node 20 allows fewer. */
 const CANCELS_PER_SECOND_MAX = 1_000;
@@ -60,6 +62,13 @@ function countUnread({ connection, stream }: Exchange, bytes: number): void {
   stream.once("close", () => (connection.unreadBytes -= bytes));
 }
 
+/** Node waits for ever for the rest of a client's preface, which ends with its settings. */
+function awaitGreeting(session: ServerHttp2Session): void {
+  const timer = setTimeout(() => session.destroy(), GREETING_MS);
+  const cancel = (): void => clearTimeout(timer);
+  session.once("remoteSettings", cancel).once("close", cancel);
+}
+
 export class GrpcServer {
   readonly #methods: ReadonlyMap<string, Method>;
   readonly #dispatcher: Dispatcher;
@@ -72,6 +81,7 @@ export class GrpcServer {
   constructor(methods: readonly Method[], dispatcher: Dispatcher) {
     this.#methods = new Map(methods.map((method) => [method.grpcPath, method]));
     this.#dispatcher = dispatcher;
+    this.#server.on("session", awaitGreeting);
     this.#server.on("stream", (stream, headers) => this.#serve(stream, headers));
   }
 

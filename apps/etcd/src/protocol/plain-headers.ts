@@ -16,8 +16,11 @@ const HEADER_BLOCK_BYTES_MAX: number = 1 << 20;
 const FRAME_BYTES = 16_384;
 const PREFACE_BYTES = 24;
 const HEAD_BYTES = 9;
-const TYPE = { HEADERS: 1, CONTINUATION: 9 } as const;
+const TYPE = { HEADERS: 1, GOAWAY: 7, CONTINUATION: 9 } as const;
 const FLAG = { END_STREAM: 1, END_HEADERS: 4, PADDED: 8, PRIORITY: 32 } as const;
+
+/** A connection that the server has ended is destroyed if its client has not closed it after this long. */
+const LINGER_MS = 1_000;
 
 /** No other header changes an answer. */
 const KEPT = new Set([
@@ -121,15 +124,34 @@ export class HeaderRewriter {
   }
 }
 
+/** Returns whether the server's frames give up the connection because of an error. Node writes only whole frames. */
+function reportsError(frames: Buffer): boolean {
+  for (let at = 0; at + HEAD_BYTES + 8 <= frames.length; at += HEAD_BYTES + frames.readUIntBE(at, 3))
+    if (frames[at + 3] === TYPE.GOAWAY && frames.readUInt32BE(at + HEAD_BYTES + 4) !== 0) return true;
+  return false;
+}
+
+/** To destroy the socket at once could reset the connection, and the client would lose the last frames. */
+function endAndLinger(socket: Socket, onEnded?: () => void): void {
+  socket.end(() => {
+    setTimeout(() => socket.destroy(), LINGER_MS).unref();
+    onEnded?.();
+  });
+}
+
 /** Returns the connection as Node should see it. Every call on it has this authority. */
 export function withPlainHeaders(socket: Socket, authority: string): Duplex {
   const rewriter = new HeaderRewriter(authority);
   const plain = new Duplex({
     read: () => void socket.resume(),
     // A failed write closes the socket, and with it this stream.
-    writev: (chunks, done) =>
-      void socket.write(Buffer.concat(chunks.map(({ chunk }) => chunk as Buffer)), () => done()),
-    final: (done) => void socket.end(() => done()),
+    writev(chunks, done) {
+      const frames = Buffer.concat(chunks.map(({ chunk }) => chunk as Buffer));
+      socket.write(frames, () => done());
+      // After most errors of the protocol, Node only tells the client to go away, and keeps the connection for ever.
+      if (reportsError(frames)) endAndLinger(socket);
+    },
+    final: (done) => endAndLinger(socket, done),
   });
   plain.on("error", () => undefined).once("close", () => socket.destroy());
   socket.once("end", () => plain.push(null)).once("close", () => plain.destroy());

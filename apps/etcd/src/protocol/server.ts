@@ -5,7 +5,7 @@ import { TLSSocket } from "node:tls";
 import { createHttpServer, sendPage, urlOf, whyPageIsRefused, type Listener, type Pages } from "narses/coordination";
 import type { Logger } from "narses";
 import { Dispatcher, type Peer } from "./dispatch.ts";
-import { GrpcServer } from "./grpc-server.ts";
+import { GREETING_MS, GrpcServer } from "./grpc-server.ts";
 import { sendError, serveJson } from "./json-gateway.ts";
 import { methodsOf } from "./methods.ts";
 import { monitoringPages } from "./monitoring.ts";
@@ -13,8 +13,6 @@ import { EtcdError, type EtcdService } from "./service.ts";
 
 /** No method of HTTP/1.1 begins like the preface of HTTP/2. */
 const PREFACE = "PRI";
-/** The time in which a new connection must send its first bytes, and a request its headers. */
-const GREETING_MS = 60_000;
 
 /** Finds out which protocol a new connection speaks, and leaves its bytes unread. */
 function detectProtocol(socket: Socket, onKnown: (isHttp2: boolean) => void): void {
