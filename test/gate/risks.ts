@@ -149,6 +149,16 @@ const PROTOCOLS: readonly Risk[] = [
     run: [...e2e("faults floods idle-clients moved narrow-links"), ...slow("test/limits"), "test/releases/old-clients"],
   },
   {
+    name: "Bad input ends a server, or a connection that was given up stays open.",
+    when: [
+      ...src("gateway", "listen/ http/server"),
+      ...src("host", "admin/admin"),
+      ...inside("apps/etcd/src/protocol/", "server grpc-server plain-headers"),
+      ...inside("apps/", "zookeeper/src/service/connection consul/src/http/server consul/src/dns/"),
+    ],
+    run: [...long("test/limits/", "stalled"), ...slow("test/limits")],
+  },
+  {
     name: "A cache or a queue outgrows its bound.",
     when: packages("client core gateway network runtime storage wire"),
     run: slow("test/memory"),
