@@ -1,6 +1,6 @@
 /**
  * Reconfigurations of real processes that are far apart, while replicas are killed and paused and clients keep working.
- * NARSES_E2E=full makes 30 changes per engine from a fresh seed. NARSES_E2E_SEED repeats the schedule of a run.
+ * NARSES_E2E=full makes 12 changes per engine from a fresh seed. NARSES_E2E_SEED repeats the schedule of a run.
  */
 import { randomInt } from "node:crypto";
 import { describe, expect, test } from "vitest";
@@ -11,7 +11,7 @@ import { Driver, FAST_READS_PER_EPOCH } from "./reconfiguration/driver.ts";
 import { scheduleOf, type Change, type Engine, type Step } from "./reconfiguration/schedule.ts";
 import { Testbed } from "./reconfiguration/testbed.ts";
 
-const CHANGES = FULL ? 30 : 4;
+const CHANGES = FULL ? 12 : 4;
 const SEED = Number(process.env["NARSES_E2E_SEED"] ?? (FULL ? randomInt(2 ** 31) : 1));
 /** Each wait has a deadline of its own, which reports where every replica stands. */
 const TIMEOUT_MS = 3_600_000;

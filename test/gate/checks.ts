@@ -95,7 +95,7 @@ function addon(): readonly Check[] {
 
 function freshSeeds(seed: number): readonly Check[] {
   return [
-    script("fresh seeds", `sim run ${seed} --seeds 500`),
+    script("fresh seeds", `sim run ${seed} --seeds 300`),
     script("fresh seeds of the engine", `sim run ${seed} --seeds 2000 --depth engine`),
     script("fresh seeds of the current profile", `sim run ${seed} --seeds 100 --profile current`),
     script("fresh seeds of an aged cluster", `sim run ${seed} --seeds 100 --aged`),

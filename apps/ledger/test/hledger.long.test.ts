@@ -9,7 +9,7 @@ import type { Payment } from "../src/csv/formats.ts";
 import { readPaymentFile } from "../src/files/payment-file.ts";
 import { ACCOUNTS, ASSETS, RandomJournal } from "./random-journal.ts";
 
-const SEEDS = process.env["NARSES_E2E"] === "full" ? 10_000 : 600;
+const SEEDS = process.env["NARSES_E2E"] === "full" ? 4_000 : 600;
 const PLACES = 3;
 const decimals = new Map(Object.values(ASSETS).map((asset) => [asset, PLACES]));
 

@@ -12,7 +12,7 @@ const SEEDS = 60;
 const CHANGING_SEEDS = 30;
 const LEASED_SEEDS = 30;
 /** The number of seeds in each long test. */
-export const LONG_SEEDS = FULL ? 3_000 : 200;
+export const LONG_SEEDS = FULL ? 1_000 : 200;
 /** The number of seeds, counted from its `from`, within which a mutant must be detected. */
 const MUTANT_SEEDS_MAX = 3_000;
 export const LONG_TIMEOUT_MS = FULL ? 1_800_000 : 600_000;

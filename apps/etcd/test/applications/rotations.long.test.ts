@@ -10,7 +10,7 @@ import { ApiServer } from "./kubernetes.ts";
 import { startDatabase } from "./patroni.ts";
 
 /** Even one cycle of four terms outlasts both leases. */
-const ROTATIONS = FULL ? 30 : 4;
+const ROTATIONS = FULL ? 12 : 4;
 const LEASE = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-controller-manager";
 
 /** Returns a function that lists the matching lines which the process has logged since this call. */

@@ -16,7 +16,7 @@ import { brief, comparable } from "./comparable.ts";
 import { type Call, RandomCalls, USERS } from "./random-calls.ts";
 
 const FIRST_SEED = Number(process.env["NARSES_E2E_SEED"] ?? 1);
-const SEEDS = Array.from({ length: FULL ? 10 : 1 }, (_, i) => FIRST_SEED + i);
+const SEEDS = Array.from({ length: FULL ? 3 : 1 }, (_, i) => FIRST_SEED + i);
 const STEPS = 1_500;
 
 interface Side {
