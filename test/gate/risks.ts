@@ -241,7 +241,7 @@ const USERS: readonly Risk[] = [
     ],
     run: [
       ...testsOf("narses", "follow live"),
-      ...long("test/docs/", "paging"),
+      ...long("test/", "docs/paging web/socket"),
       ...testsOf("cli", "gateway-live"),
       ...slow("packages/narses"),
     ],
@@ -253,6 +253,8 @@ const USERS: readonly Risk[] = [
       ...testsOf("cli", "gateway gateway-live gateway-users"),
       ...e2e("message-log"),
       "test/browser/event-source",
+      "test/web/",
+      "test/releases/pages",
       ...slow("test/limits"),
     ],
   },

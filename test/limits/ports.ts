@@ -74,9 +74,22 @@ function http(page: string, upload: string, body: string): Protocol {
     head("GET //%zz/%ff?%"),
     `GET ${page} HTTP/1.0\r\n\r\n`,
   ];
+  // The HTTP gateway has a WebSocket. A mask of zeros leaves the text of a frame as it is.
+  const socket = Buffer.from(
+    head("GET /streams", "Connection: Upgrade", "Upgrade: websocket", key, "Sec-WebSocket-Version: 13"),
+  );
+  const open = '{"type":"open","id":1,"path":"/nowhere"}';
+  const frames = [
+    Buffer.concat([
+      Buffer.of(0x81, 0x80 | open.length, 0, 0, 0, 0),
+      Buffer.from(open),
+      hex("8980 00000000 8880 00000000"),
+    ]),
+    hex("82ff 0000010000000000 00000000"),
+  ];
   return {
     alpn: "http/1.1",
-    samples: [get, ...others.map((text) => Buffer.from(text))],
+    samples: [get, ...others.map((text) => Buffer.from(text)), ...frames.map((each) => Buffer.concat([socket, each]))],
     greetingBytes: get.length,
     check: async (socket) => expect(String(await answerTo(socket, get))).toMatch(/^HTTP\/1.1 200/),
   };

@@ -84,6 +84,10 @@ export const followLedger = (options) => follow({ ...options, app: createLedger(
 
 export const ledgerClientsOf = (tree: string) => bundle(LEDGER_CLIENTS, tree, join(tree, "clients.mjs"));
 
+export const pageClientOf = async (tree: string) =>
+  (await bundle('export { connectGateway } from "./packages/client/src/index.ts";', tree, join(tree, "page.mjs")))
+    .connectGateway;
+
 const LATER = `
 export { connect, createCluster, startReplica } from "./packages/narses/src/index.ts";
 export { applyPlan, planChange, signPlan } from "./packages/narses/src/admin.ts";`;

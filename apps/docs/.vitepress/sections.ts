@@ -80,6 +80,7 @@ export const SECTIONS: readonly Section[] = [
       "as-a-party",
       "users-and-files",
       "networking",
+      "proxies",
       "kubernetes",
       "containers",
       "gateways-and-snapshots",
@@ -171,6 +172,7 @@ export const SECTIONS: readonly Section[] = [
       "metrics",
       "limits",
       "payment-formats",
+      "gateway-socket",
     ],
   },
   {

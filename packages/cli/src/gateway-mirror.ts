@@ -76,9 +76,9 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
   const kept = keep();
   return {
     tried,
-    ask: (question, asker) => mirror?.readers.ask(question, asker) ?? missing(),
-    stream: (request, send, stopping) =>
-      mirror?.readers.stream(request, send, stopping).catch((error: unknown) => {
+    ask: (...args) => mirror?.readers.ask(...args) ?? missing(),
+    stream: (...args) =>
+      mirror?.readers.stream(...args).catch((error: unknown) => {
         const isOfReader = error instanceof NarsesError && READERS_CODES.includes(error.code);
         return isOfReader ? Promise.reject(error) : missing();
       }) ?? missing(),

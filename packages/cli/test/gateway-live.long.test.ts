@@ -6,7 +6,7 @@ import { NarsesError, toHex } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { eventually, until } from "../../../test/support/wait.ts";
-import { serverSentEvents } from "../../client/src/gateway/requests.ts";
+import { serverSentEvents } from "../../client/src/gateway/server-sent-events.ts";
 import { Readers } from "../../mirror/src/live/readers.ts";
 import { LogSite, type Served } from "./gateway-site.ts";
 
@@ -56,7 +56,7 @@ const json = async (...args: Parameters<typeof post>) => (await (await post(...a
 const write = (entries: object) => json("/submit", entries, TOKEN.page);
 
 async function stream(questions: unknown[], token = TOKEN.alice) {
-  const events = serverSentEvents(await post("/query/live", { questions }, token));
+  const events = serverSentEvents((await post("/query/live", { questions }, token)).body as ReadableStream);
   return async (): Promise<{ seq: number; answers: { error?: { code: string } }[] }> => {
     for (;;) {
       const data = ((await events.next()).value as ReadonlyMap<string, string>).get("data");

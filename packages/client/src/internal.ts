@@ -63,11 +63,17 @@ export { useLinkNotes, type LinkNotes, type NotedEpoch } from "./epochs/link-not
 export { approvedRules } from "./epochs/approved-rules.ts";
 export { readerKeyOf, withReaderKey } from "./connection/reader-key.ts";
 export { explainDenial } from "./connection/access.ts";
-export { LIVE_ALIVE_MS, liveSigningInput } from "./gateway/live-stream.ts";
+export { untilAborted } from "./support/abort.ts";
+export { ALIVE_MS } from "./gateway/attempt.ts";
+export { answerHashOf, liveSigningInput } from "./gateway/live-request.ts";
+export { SOCKET_PATH, SOCKET_STREAMS_MAX } from "./gateway/socket.ts";
 export { LiveAnswers, outcomeOf } from "./live/live-answers.ts";
 export {
+  LIVE_QUESTIONS_MAX,
   LIVE_STREAM_QUESTIONS_MAX,
+  WAITING_READS_MAX,
   type Asker,
+  type LiveChange,
   type LiveRequest,
   type LiveStream,
   type LiveUpdate,

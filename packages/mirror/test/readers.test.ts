@@ -1,7 +1,8 @@
 /** Checks the bound on the reads that wait for a mirror. */
 import { systemTimers } from "@narses/client";
+import { WAITING_READS_MAX } from "@narses/client/internal";
 import { expect, test } from "vitest";
-import { Readers, WAITING_READS_MAX } from "../src/live/readers.ts";
+import { Readers } from "../src/live/readers.ts";
 
 const ANSWER = Uint8Array.of(1);
 const epoch = { cluster: { clients: "open" } };
@@ -22,4 +23,23 @@ test.each(["fulfilled", "rejected"])("a read beyond the limit is refused until t
   expect(new Set((await waiting).map((outcome) => outcome.status))).toEqual(new Set([status]));
   sync = () => Promise.resolve();
   expect(await ask()).toEqual({ seq: 7, bytes: ANSWER });
+});
+
+test("reads that are abandoned while they wait for their turn are never run, and free their room", async () => {
+  const abandoning = Array.from({ length: WAITING_READS_MAX }, () => new AbortController());
+  let runs = 0;
+  const readers = new Readers({
+    app: {},
+    epochs: { current: epoch, at: () => epoch },
+    timers: systemTimers,
+    mirror: { seq: 7, sync: () => Promise.resolve() },
+    use() {
+      if (++runs === 1) for (const each of abandoning) each.abort();
+      return ANSWER;
+    },
+  } as never);
+  const asker = { publicKey: new Uint8Array(32), isForwarded: false };
+  await Promise.allSettled(abandoning.map(({ signal }) => readers.ask(Uint8Array.of(0), asker, signal)));
+  expect(await readers.ask(Uint8Array.of(0), asker)).toEqual({ seq: 7, bytes: ANSWER });
+  expect(runs).toBe(2);
 });

@@ -128,7 +128,7 @@ export class Generation {
     await this.#ask({ type: what, replica });
   }
 
-  readonly live: LiveStream = async (request, send, signal) => {
+  readonly live: LiveStream = async (request, send, signal, nextChange) => {
     signal.throwIfAborted();
     const stream = this.#next++;
     const tell = (type: "live-sent" | "live-end"): void => void this.#ask({ type, stream }).catch(() => undefined);
@@ -138,6 +138,11 @@ export class Generation {
       tell("live-sent");
     });
     const asked = this.#ask({ type: "live", stream, request });
+    const passChanges = async (): Promise<void> => {
+      for (let change = await nextChange?.(); change !== undefined; change = await nextChange?.())
+        await this.#ask({ type: "live-change", stream, change });
+    };
+    passChanges().catch(() => undefined); // The stream itself reports the failure.
     await Promise.race([asked, this.#exited]).finally(() => this.#streams.delete(stream));
     throw new CommandError("CLOSED", EXIT.unreachable, "these replicas were stopped");
   };

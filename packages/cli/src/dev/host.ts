@@ -172,6 +172,7 @@ async function answer(
 ): Promise<unknown> {
   switch (call.type) {
     case "live":
+    case "live-change":
     case "live-sent":
     case "live-end":
       return live.answer(call);

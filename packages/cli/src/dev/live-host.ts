@@ -1,5 +1,5 @@
 /** Answers live questions in the child process of `narses dev`, because only that process loads the application. */
-import type { LiveUpdate } from "@narses/client/internal";
+import type { LiveChange, LiveUpdate } from "@narses/client/internal";
 import type { KeptMirror } from "../gateway-mirror.ts";
 import type { LiveCall } from "./messages.ts";
 import { reportToParent } from "./report-to-parent.ts";
@@ -7,6 +7,25 @@ import { reportToParent } from "./report-to-parent.ts";
 interface Stream {
   readonly stopping: AbortController;
   onSent?: () => void;
+  /** The parent sends one change at a time. `onTaken` lets it send the next. */
+  offered?: { readonly change: LiveChange; readonly onTaken: () => void } | undefined;
+  onOffer?: () => void;
+}
+
+async function nextChangeOf(stream: Stream): Promise<LiveChange> {
+  while (stream.offered === undefined) await new Promise<void>((resolve) => (stream.onOffer = resolve));
+  const { change, onTaken } = stream.offered;
+  stream.offered = undefined;
+  onTaken();
+  return change;
+}
+
+function offer(stream: Stream | undefined, change: LiveChange): Promise<void> {
+  return new Promise((onTaken) => {
+    if (stream === undefined) return onTaken();
+    stream.offered = { change, onTaken };
+    stream.onOffer?.();
+  });
 }
 
 export class LiveHost {
@@ -20,6 +39,7 @@ export class LiveHost {
   }
 
   async answer(call: LiveCall): Promise<void> {
+    if (call.type === "live-change") return offer(this.#streams.get(call.stream), call.change);
     if (call.type !== "live") {
       const stream = this.#streams.get(call.stream);
       return call.type === "live-sent" ? stream?.onSent?.() : stream?.stopping.abort();
@@ -34,8 +54,11 @@ export class LiveHost {
     this.#mirror ??= this.#open();
     await this.#mirror.tried;
     await this.#mirror
-      .stream(call.request, send, stream.stopping.signal)
-      .finally(() => this.#streams.delete(call.stream));
+      .stream(call.request, send, stream.stopping.signal, () => nextChangeOf(stream))
+      .finally(() => {
+        this.#streams.delete(call.stream);
+        stream.offered?.onTaken();
+      });
   }
 
   async close(): Promise<void> {

@@ -1,14 +1,18 @@
 /** The messages between `narses dev` and the child process that runs its replicas. */
 import type { SubscribedEvent } from "@narses/client";
-import type { LiveRequest, LiveUpdate } from "@narses/client/internal";
+import type { LiveChange, LiveRequest, LiveUpdate } from "@narses/client/internal";
 import type { Failure } from "../failure.ts";
 
 /** The name of the key in the cluster's admin.key. Any other name stands for its test key. */
 export const ADMIN = "admin";
 
-/** The call "live" lasts as long as its stream. The child sends the next update only after "live-sent". */
+/**
+ * The call "live" lasts as long as its stream. The child sends the next update only after "live-sent", and answers
+ * "live-change" when it has taken the change.
+ */
 export type LiveCall =
   | { readonly type: "live"; readonly stream: number; readonly request: LiveRequest }
+  | { readonly type: "live-change"; readonly stream: number; readonly change: LiveChange }
   | { readonly type: "live-sent" | "live-end"; readonly stream: number };
 
 export type Call =

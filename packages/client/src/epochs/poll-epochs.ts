@@ -4,7 +4,7 @@ import { isThenable, unawaited } from "@narses/core/internal";
 import { CALL_RESULT_BYTES_MAX, decodePayload, encodePayload, PAYLOAD_LIMITS, type Codec } from "@narses/wire";
 import type { Timers } from "../support/timers.ts";
 
-/** The control call that returns the links after an epoch. Of a long chain it returns only the first ones. */
+/** The control call that returns the links after an epoch. If there are many, it returns only the first ones. */
 export const EPOCHS_CALL = "epochs";
 
 /** A replica that has answered is asked again after at most this many milliseconds. */

@@ -33,11 +33,15 @@ import { verifyInEpochs, type VerifiedReceipt } from "../verify/receipt.ts";
 import { acceptReceipt } from "../verify/verifier.ts";
 import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
 import { fromBase64, toBase64 } from "../support/text-bytes.ts";
-import { isTransient, request, serverSentEvents, Gateways, isTimeout } from "./requests.ts";
+import { isTimeout, isTransient } from "./attempt.ts";
+import { followEvents } from "./events.ts";
+import { Gateways } from "./gateways.ts";
+import { request, requestAnywhere } from "./requests.ts";
+import { Streams } from "./streams.ts";
 import type { AppClient } from "../app-client.ts";
 import { untilAborted } from "../support/abort.ts";
 import { deadline, withDeadline } from "../support/deadline.ts";
-import { liveStreamOf } from "./live-stream.ts";
+import { liveSupplyOf } from "./live-supply.ts";
 import { LiveAnswers } from "../live/live-answers.ts";
 import type { LiveSource, LiveAnswer } from "../live/live-api.ts";
 
@@ -50,6 +54,8 @@ const SESSION_IDLE_MS = 60_000;
 const LATE_ANSWERS_MAX = 2;
 /** An operation that was not executed for one of these reasons has used up its request id. */
 const FINAL_CODES: readonly string[] = ["STATE_FULL", KEY_REPEATED, KEY_CONFLICT, KEYS_FULL];
+/** With these outcomes a gateway says only that it could not carry the bundle. Another one may. */
+const UNCARRIED_CODES: readonly string[] = ["TIMEOUT", "CLOSED", "NOT_CONNECTED", "OVERLOADED"];
 
 type Options = Omit<GatewayClientOptions<unknown, unknown, unknown, unknown, AppTypes>, "url"> & {
   readonly gateways: Gateways;
@@ -59,7 +65,15 @@ type Options = Omit<GatewayClientOptions<unknown, unknown, unknown, unknown, App
 interface Call {
   readonly operation: Operation;
   readonly startedMs: number;
+  /** How long one gateway may stay silent. */
+  readonly patienceMs: number;
   deferrals: number;
+  /** Why the last attempt has failed. */
+  problem?: string;
+}
+
+interface Forwarded {
+  readonly outcomes: readonly { readonly code?: string; readonly message?: string; readonly receipt?: string }[];
 }
 
 const asJson = (value: unknown): string =>
@@ -69,23 +83,12 @@ const pause = (): Promise<void> => new Signal(systemTimers).wait(RETRY_MS);
 
 /** The cluster id fixes the first epoch, and the links prove the later ones. */
 async function fetchEpochs(options: Options, signal: AbortSignal): Promise<Epochs> {
-  const cluster = parseClusterFile(await (await request(options.gateways, "/cluster", { signal })).text());
+  const { text } = await requestAnywhere(options.gateways, "/cluster", { signal, field: "replicas" });
+  const cluster = parseClusterFile(text);
   const id = clusterIdOf(cluster);
   if (id === options.clusterId) return new Epochs(cluster);
   const problem = `the gateway at ${options.gateways.url} serves cluster ${id}, and not ${options.clusterId}`;
   throw new NarsesError("CONFIG_INVALID", `${problem}; check \`url\` and \`clusterId\``, { field: "clusterId" });
-}
-
-/** Tries each gateway once. */
-async function firstEpochs(options: Options): Promise<Epochs> {
-  const { length } = options.gateways.urls;
-  for (let tries = 1; ; tries++) {
-    try {
-      return await withDeadline(TIMEOUT_MS_DEFAULT, [], (signal) => fetchEpochs(options, signal));
-    } catch (error) {
-      if (tries === length || !(isTransient(error) || isTimeout(error))) throw error;
-    }
-  }
 }
 
 /** Adds the links that the gateway knows. A gateway can neither take back nor replace a link that the client has. */
@@ -99,6 +102,7 @@ class HttpClient implements GatewayClient {
   readonly #options: Options;
   readonly #firstResults: FirstResults;
   readonly #closing = new AbortController();
+  readonly #streams: Streams;
   readonly #live: LiveAnswers;
   #session: { readonly number: number; nextRid: number; usedMs: number } | undefined;
   /** Operations are sent one at a time, so each acknowledges the one before it. */
@@ -109,7 +113,9 @@ class HttpClient implements GatewayClient {
   constructor(options: Options, epochs: Epochs) {
     this.#options = options;
     this.epochs = epochs;
-    this.#live = new LiveAnswers(liveStreamOf({ ...options, closing: this.#closing.signal }), systemTimers);
+    this.#streams = new Streams(options.gateways);
+    const supply = liveSupplyOf({ ...options, streams: this.#streams, closing: this.#closing.signal });
+    this.#live = new LiveAnswers(supply, systemTimers);
     this.#firstResults = new FirstResults(epochs, options.key.publicKey, async ({ seq, operation }) => {
       const block = this.#idOf({ seq, index: Infinity });
       return (await this.#limited((signal) => this.#fetchReceipt(`${block}?operation=${operation}`, seq, signal)))
@@ -130,38 +136,20 @@ class HttpClient implements GatewayClient {
   }
 
   live(question: unknown, listener: (answer: LiveAnswer) => unknown): () => void {
-    conforming("question", this.#options.app?.question, question);
-    return this.#live.add(question, listener);
+    return this.#live.add(question, listener, this.#options.app?.question);
   }
 
   async *events(options: Parameters<GatewayClient["events"]>[0] = {}): AsyncGenerator<GatewayEvent, void, undefined> {
     const { signal, end } = deadline(Infinity, [this.#closing.signal, options.signal]);
     try {
-      yield* this.#events(options, signal);
+      const { from, after } = options;
+      const start = after === undefined ? (from === undefined ? "" : `from=${from}`) : `after=${this.#idOf(after)}`;
+      for await (const event of followEvents(this.#options.gateways, this.#streams, start, signal))
+        yield inHistory(event, historyOf(this.epochs));
+    } catch (error) {
+      if (!this.#closing.signal.aborted) throw error;
     } finally {
       end();
-    }
-  }
-
-  async *#events(
-    { from, after }: NonNullable<Parameters<GatewayClient["events"]>[0]>,
-    signal: AbortSignal,
-  ): AsyncGenerator<GatewayEvent> {
-    let query = after === undefined ? (from === undefined ? "" : `?from=${from}`) : `?after=${this.#idOf(after)}`;
-    while (!this.#closing.signal.aborted) {
-      const response = await request(this.#options.gateways, `/events${query}`, { signal }).catch((error: unknown) => {
-        if (!isTransient(error) && !this.#closing.signal.aborted) throw error;
-      });
-      for await (const fields of response === undefined ? [] : serverSentEvents(response)) {
-        const data = JSON.parse(fields.get("data") ?? "null") as
-          | (GatewayEvent & { code?: string; message?: string })
-          | null;
-        if (fields.get("event") === "failure")
-          throw new NarsesError(data?.code === "POSITION_INVALID" ? data.code : "UNAVAILABLE", String(data?.message));
-        if (data !== null) yield inHistory(data, historyOf(this.epochs));
-        if (fields.has("id")) query = `?after=${encodeURIComponent(fields.get("id") ?? "")}`;
-      }
-      await pause();
     }
   }
 
@@ -185,8 +173,8 @@ class HttpClient implements GatewayClient {
   }
 
   async #fetchReceipt(name: string, seq: number, signal: AbortSignal): Promise<ReturnType<typeof acceptReceipt>> {
-    const response = await request(this.#options.gateways, `/receipts/${name}`, { signal });
-    const bytes = fromBase64(((await response.json()) as { receipt: string }).receipt);
+    const { value } = await requestAnywhere(this.#options.gateways, `/receipts/${name}`, { signal, field: "receipt" });
+    const bytes = fromBase64((value as { receipt: string }).receipt);
     if (this.epochs.isAhead(bytes)) await this.#fetchLinks(signal);
     return acceptReceipt(this.epochs, bytes, { seq });
   }
@@ -201,7 +189,8 @@ class HttpClient implements GatewayClient {
 
   #inTurn(operation: Operation, { signal: given, timeoutMs = TIMEOUT_MS_DEFAULT }: SubmitOptions): Promise<Submitted> {
     const { signal, end } = deadline(timeoutMs, [this.#closing.signal, given]);
-    const call = { operation, startedMs: systemTimers.now(), deferrals: 0 };
+    const patienceMs = this.#options.gateways.patienceFor(timeoutMs);
+    const call: Call = { operation, startedMs: systemTimers.now(), patienceMs, deferrals: 0 };
     const own = this.#turn
       .then(() => this.#send(call, signal))
       .catch((error: unknown) => this.#firstResults.instead(error, operation, signal));
@@ -214,18 +203,18 @@ class HttpClient implements GatewayClient {
       .finally(end)
       .catch((error: unknown) => {
         if (!isTimeout(error) || given?.aborted === true) throw error;
-        const message = `the gateway gave no receipt within ${timeoutMs} ms; the operation may still execute`;
+        const cause = call.problem === undefined ? "" : ` (${call.problem})`;
+        const message = `the gateway gave no receipt within ${timeoutMs} ms${cause}; the operation may still execute`;
         throw withDeferrals(new NarsesError("TIMEOUT", message, { timeoutMs }), call.deferrals);
       });
   }
 
-  async #sign({ operation, startedMs, deferrals }: Call, signal: AbortSignal): Promise<Bundle> {
+  async #sign({ operation, startedMs, patienceMs, deferrals }: Call, signal: AbortSignal): Promise<Bundle> {
     const nowMs = systemTimers.now();
     if (this.#session === undefined || nowMs - this.#session.usedMs > SESSION_IDLE_MS) {
       // A false head can only keep the session from opening, which `#settle` reports as IN_DOUBT.
-      const { head } = (await (await request(this.#options.gateways, "/status", { signal })).json()) as {
-        head: number;
-      };
+      const { value } = await request(this.#options.gateways, "/status", { signal, patienceMs, field: "head" });
+      const { head } = value as { head: number };
       this.#session = { number: sessionNumber(seqNum(head), randomPart()), nextRid: 1, usedMs: nowMs };
     }
     this.#session.usedMs = nowMs;
@@ -245,10 +234,8 @@ class HttpClient implements GatewayClient {
       signal.throwIfAborted();
       try {
         bundle ??= await this.#sign(call, signal);
-        const response = await this.#forward(bundle, signal);
-        const { outcomes } = (await response.json()) as {
-          outcomes: { code?: string; message?: string; receipt?: string }[];
-        };
+        const { url } = this.#options.gateways;
+        const { outcomes } = await this.#forward(bundle, call, signal);
         const [{ code, message, receipt } = {}] = outcomes;
         if (receipt !== undefined) {
           const submitted = await this.#settle(bundle, fromBase64(receipt), signal);
@@ -260,27 +247,28 @@ class HttpClient implements GatewayClient {
           continue;
         }
         // Without a receipt, nothing proves that the operation did not execute.
-        if (code !== "TIMEOUT") {
+        if (!UNCARRIED_CODES.includes(String(code))) {
           const problem = `the gateway has no receipt, and reports ${code}: ${message}`;
           throw new NarsesError("IN_DOUBT", `${problem}; it holds the signed operation, which may yet execute`);
         }
+        this.#options.gateways.leave(url);
+        call.problem = String(message);
       } catch (error) {
         const isLate = error instanceof NarsesError && error.data["check"] === "epoch";
         if (isLate ? ++lateAnswers > LATE_ANSWERS_MAX : !isTransient(error)) throw error;
+        call.problem = (error as Error).message;
       }
       await pause();
     }
   }
 
   /** A gateway forwards nothing for a client that has not read its epoch, because it might not read the receipt. */
-  async #forward(bundle: Bundle, signal: AbortSignal): Promise<Response> {
+  async #forward(bundle: Bundle, { patienceMs }: Call, signal: AbortSignal): Promise<Forwarded> {
     for (;;) {
       const { epoch } = this.epochs.current.cluster;
       try {
-        return await request(this.#options.gateways, "/forward", {
-          body: { bundle: toBase64(bundle.bytes), epoch },
-          signal,
-        });
+        const sending = { body: { bundle: toBase64(bundle.bytes), epoch }, signal, patienceMs, field: "outcomes" };
+        return (await request(this.#options.gateways, "/forward", sending)).value as Forwarded;
       } catch (error) {
         if (!(error instanceof NarsesError) || error.data["code"] !== "EPOCH_STALE") throw error;
         await this.#fetchLinks(signal);
@@ -310,7 +298,7 @@ class HttpClient implements GatewayClient {
 }
 
 /**
- * Connects to a cluster through a gateway (`narses serve` or `narses dev`), with plain HTTP requests. It suits a
+ * Connects to a cluster through a gateway (`narses serve` or `narses dev`), with HTTP and a WebSocket. It suits a
  * browser that cannot reach the replicas, and it loads no libp2p. The client never goes back to an earlier epoch.
  * To keep that knowledge, store `client.epochs.file`, and pass it as `cluster` next time.
  *
@@ -352,7 +340,9 @@ export async function connectGateway<
   }
   const gateways = new Gateways(options.url, options.token);
   const own = { ...options, gateways, clusterId, app: options.app as Application } satisfies Options;
-  const offered = await firstEpochs(own);
+  const offered = await withDeadline(TIMEOUT_MS_DEFAULT * gateways.urls.length, [], (signal) =>
+    fetchEpochs(own, signal),
+  );
   if (trusted !== undefined) learn(trusted, offered);
   return new HttpClient(own, trusted ?? offered) as never;
 }

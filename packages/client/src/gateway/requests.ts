@@ -1,92 +1,99 @@
-/** Sends HTTP requests to a gateway, and reads its server-sent events. Nothing that comes back is verified here. */
-import { NarsesError } from "@narses/core";
+/** Sends HTTP requests to a gateway. Nothing that comes back is verified here. */
+import { Attempt, isTransient, SILENCE_MS } from "./attempt.ts";
+import type { Gateways } from "./gateways.ts";
 
-/** The gateways of a client. It uses one until that fails, and then the next. */
-export class Gateways {
-  readonly token: string | undefined;
-  readonly urls: readonly string[];
-  #current = 0;
+/** A browser does not report the progress of an upload, so a request gets more time for each of this many bytes. */
+const UPLOAD_BYTES_PER_MS = 5;
+/** The last gateway of a round gets the time of a whole call, because nothing better is left to try. */
+const LAST_PATIENCE_MS = 30_000;
 
-  constructor(url: string | readonly string[], token: string | undefined) {
-    this.urls = [...new Set([url].flat())];
-    this.token = token;
-    if (this.urls.length === 0) throw new TypeError("connectGateway: `url` must name at least one gateway");
-  }
+interface Sending {
+  readonly body?: unknown;
+  readonly signal: AbortSignal;
+  /** The field that the gateway's answer has, and a proxy's page lacks. */
+  readonly field: string;
+}
 
-  get url(): string {
-    return this.urls[this.#current] as string;
-  }
+interface Answer {
+  readonly text: string;
+  readonly value: unknown;
+}
 
-  /** Requests that fail together move on by only one gateway. */
-  leave(url: string): void {
-    if (url === this.url) this.#current = (this.#current + 1) % this.urls.length;
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
   }
 }
 
-/** The longest line of an event stream that is accepted, in characters. */
-const LINE_LENGTH_MAX = 4 << 20;
+/** Yields the body as it arrives. A cut ends it like a proper end, because a proxy can make the two look alike. */
+export async function* chunksOf(attempt: Attempt, { body }: Response): AsyncGenerator<Uint8Array> {
+  const reader = body?.getReader();
+  if (reader === undefined) return;
+  for (;;) {
+    const reading = reader.read().catch(() => undefined);
+    const chunk = (await attempt.hear(reading, SILENCE_MS))?.value as Uint8Array | undefined;
+    if (chunk === undefined) return;
+    yield chunk;
+  }
+}
 
-/** Returns whether the same request may succeed later. */
-export const isTransient = (error: unknown): boolean => error instanceof NarsesError && error.code === "NOT_CONNECTED";
+async function textOf(attempt: Attempt, response: Response): Promise<string> {
+  const decoder = new TextDecoder();
+  let text = "";
+  for await (const chunk of chunksOf(attempt, response)) text += decoder.decode(chunk, { stream: true });
+  return text;
+}
 
-export const isTimeout = (error: unknown): boolean => (error as Error | undefined)?.name === "TimeoutError";
+/** Returns a response with the status 200, whose body has not been read. */
+export async function respond(attempt: Attempt, path: string, body: unknown, patienceMs: number): Promise<Response> {
+  const { token, signal } = attempt;
+  const headers = {
+    ...(token !== undefined && { authorization: `Bearer ${token}` }),
+    ...(body !== undefined && { "content-type": "application/json" }),
+  };
+  const text = body === undefined ? "" : JSON.stringify(body);
+  const fetching = fetch(attempt.addressOf(path), {
+    headers,
+    signal,
+    ...(text !== "" && { method: "POST", body: text }),
+  });
+  const unreachable = (cause: unknown): never => {
+    signal.throwIfAborted();
+    const advice = "check that it runs. For a page of another origin, start it with --allow-origin";
+    throw attempt.lost(`cannot be reached; ${advice}`, {}, cause);
+  };
+  const response = await attempt.hear(fetching.catch(unreachable), patienceMs + text.length / UPLOAD_BYTES_PER_MS);
+  if (response.status === 200) return response;
+  throw attempt.refused(path, response.status, parsed(await textOf(attempt, response)));
+}
 
 /** @throws NarsesError NOT_CONNECTED for a failure that may pass, and CALL_FAILED if the gateway refuses. */
 export async function request(
   gateways: Gateways,
   path: string,
-  { body, signal }: { readonly body?: unknown; readonly signal: AbortSignal },
-): Promise<Response> {
-  const { url, token } = gateways;
-  const headers = {
-    ...(token !== undefined && { authorization: `Bearer ${token}` }),
-    ...(body !== undefined && { "content-type": "application/json" }),
-  };
-  const posting = body !== undefined && { method: "POST", body: JSON.stringify(body) };
-  let response: Response;
+  { body, signal, field, patienceMs }: Sending & { readonly patienceMs: number },
+): Promise<Answer> {
+  const attempt = new Attempt(gateways, signal);
   try {
-    response = await fetch(url.replace(/\/$/, "") + path, { headers, signal, ...posting });
-  } catch (cause) {
-    if (!signal.aborted || isTimeout(signal.reason)) gateways.leave(url);
-    signal.throwIfAborted();
-    const advice = "check that it runs. For a page of another origin, start it with --allow-origin";
-    throw new NarsesError("NOT_CONNECTED", `the gateway at ${url} cannot be reached; ${advice}`, { url }, { cause });
+    const text = await textOf(attempt, await respond(attempt, path, body, patienceMs));
+    const value = parsed(text);
+    if (typeof value === "object" && value !== null && field in value) return { text, value };
+    throw attempt.lost(`sent an answer to ${path} that is cut off, or is a proxy's page`);
+  } finally {
+    attempt.end();
   }
-  if (response.ok) return response;
-  const { status } = response;
-  const answer = (await response.json().catch(() => null)) as { error?: { code?: string; message?: string } } | null;
-  const message = `the gateway at ${url} answered ${path} with ${status}: ${answer?.error?.message ?? "no reason"}`;
-  if (answer?.error?.code === "POSITION_INVALID") throw new NarsesError("POSITION_INVALID", message, { status });
-  const code = status > 500 || status === 429 ? "NOT_CONNECTED" : "CALL_FAILED";
-  if (code === "NOT_CONNECTED") gateways.leave(url);
-  throw new NarsesError(code, message, { status, code: answer?.error?.code });
 }
 
-/** Yields the fields of each server-sent event. It ends when the connection does, and drops a half-received event. */
-export async function* serverSentEvents(
-  response: Response,
-  onBytes?: () => void,
-): AsyncGenerator<ReadonlyMap<string, string>> {
-  const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = "";
-  let fields = new Map<string, string>();
-  try {
-    while (rest.length <= LINE_LENGTH_MAX) {
-      const chunk = await reader?.read().catch(() => undefined);
-      if (chunk === undefined || chunk.done) return;
-      onBytes?.();
-      const lines = (rest + chunk.value).split("\n");
-      rest = lines.pop() ?? "";
-      for (const line of lines) {
-        const [, name, value = ""] = /^(id|event|data): ?(.*)$/s.exec(line) ?? [];
-        if (name !== undefined) fields.set(name, value);
-        if (line !== "") continue;
-        yield fields;
-        fields = new Map();
-      }
+/** Tries each gateway once. */
+export async function requestAnywhere(gateways: Gateways, path: string, sending: Sending): Promise<Answer> {
+  for (let left = gateways.urls.length - 1; ; left--) {
+    const patienceMs = left === 0 ? LAST_PATIENCE_MS : gateways.patienceFor(LAST_PATIENCE_MS);
+    try {
+      return await request(gateways, path, { ...sending, patienceMs });
+    } catch (error) {
+      if (left === 0 || !isTransient(error)) throw error;
     }
-    throw new NarsesError("FRAME_INVALID", `the gateway sent a line of more than ${LINE_LENGTH_MAX} characters`);
-  } finally {
-    await reader?.cancel().catch(() => undefined);
   }
 }

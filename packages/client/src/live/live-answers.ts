@@ -1,10 +1,11 @@
-/** Keeps one stream open for a changing set of live questions, and tells their listeners what has changed. */
-import { bytesEqual, NarsesError, toHex } from "@narses/core";
+/** Keeps a supply of answers running for a changing set of live questions, and tells their listeners what has changed. */
+import { bytesEqual, conforming, NarsesError, toHex, type StandardSchema } from "@narses/core";
 import { decodeResult } from "@narses/wire";
 import { encodeOperation } from "../submit/bundle-size.ts";
+import { withoutUndefined } from "./without-undefined.ts";
 import { Signal } from "../support/signal.ts";
 import type { Timers } from "../support/timers.ts";
-import { LIVE_STREAM_QUESTIONS_MAX, type LiveAnswer, type LiveStream, type LiveUpdate } from "./live-api.ts";
+import { LIVE_STREAM_QUESTIONS_MAX, type LiveAnswer, type LiveUpdate } from "./live-api.ts";
 
 const RETRY_MS = 500;
 /** A write waits this long for the live answers to show it. They are then marked as stale until they do. */
@@ -15,16 +16,34 @@ type Outcome = Pick<LiveAnswer, "result" | "error">;
 
 interface Listener {
   readonly call: (answer: LiveAnswer) => unknown;
-  shown?: { readonly outcome: Outcome; readonly isStale: boolean };
+  shown?: { readonly outcome: Outcome; readonly isStale: boolean; readonly version: number | undefined };
   isBusy: boolean;
 }
 
-interface Question {
+export interface AskedQuestion {
   readonly payload: Uint8Array;
-  readonly listeners: Set<Listener>;
+  /** The encoded answer that the listeners have. */
   bytes?: Uint8Array | undefined;
+}
+
+interface Question extends AskedQuestion {
+  readonly listeners: Set<Listener>;
   outcome?: Outcome;
 }
+
+/** What a supply of answers sees of the questions. */
+export interface Asking {
+  questions(): readonly AskedQuestion[];
+  /** Is notified when a question begins or ends, and when a write waits for its answers. */
+  readonly changed: Signal;
+  /** `asked` has the questions at the indexes by which the update names them. */
+  take(asked: ReadonlyMap<number, AskedQuestion>, update: LiveUpdate): void;
+  /** Marks the answers as stale, or as current again, while the supply goes on. */
+  doubt(isDoubted: boolean): void;
+}
+
+/** Supplies answers until it fails or is aborted, and then rejects. */
+export type Supply = (asking: Asking, signal: AbortSignal) => Promise<never>;
 
 /** Decodes the result of a question that a mirror has answered after the block `seq`. */
 export function outcomeOf(bytes: Uint8Array, seq: number): Outcome {
@@ -40,26 +59,44 @@ export function outcomeOf(bytes: Uint8Array, seq: number): Outcome {
   return { result: undefined, error: new NarsesError("APP_REJECTED", text, { ...refusal, seq }) };
 }
 
+/** Tells the listener why its question cannot be asked. An exception would make a framework such as React drop the page. */
+function refuse(call: Listener["call"], error: Error): () => void {
+  let isEnded = false;
+  void Promise.resolve().then(() => isEnded || call({ result: undefined, error, seq: 0, isStale: false }));
+  return () => void (isEnded = true);
+}
+
 export class LiveAnswers {
-  readonly #stream: LiveStream<readonly Uint8Array[]>;
+  readonly #supply: Supply;
   readonly #timers: Timers;
+  readonly #published: Signal;
   readonly #changed: Signal;
   readonly #questions = new Map<string, Question>();
-  #open = new AbortController();
+  /** Ends the supply. It is undefined while none runs. */
+  #running: AbortController | undefined;
   #seq = 0;
+  #version: number | undefined;
   /** The block of the last write that the caller knows to have happened. */
   #writtenSeq = 0;
   #isLost = false;
 
-  constructor(stream: LiveStream<readonly Uint8Array[]>, timers: Timers) {
-    this.#stream = stream;
+  constructor(supply: Supply, timers: Timers) {
+    this.#supply = supply;
     this.#timers = timers;
+    this.#published = new Signal(timers);
     this.#changed = new Signal(timers);
   }
 
-  add(asked: unknown, call: Listener["call"]): () => void {
+  add(asked: unknown, call: Listener["call"], schema?: StandardSchema): () => void {
     if (typeof call !== "function") throw new TypeError("live needs a listener: live(question, (answer) => …)");
-    const payload = new Uint8Array(encodeOperation("query", asked).payload);
+    let payload: Uint8Array;
+    try {
+      const plain = withoutUndefined(asked);
+      conforming("question", schema, plain);
+      payload = new Uint8Array(encodeOperation("query", plain).payload);
+    } catch (error) {
+      return refuse(call, error as Error);
+    }
     const name = toHex(payload);
     const known = this.#questions.get(name);
     if (known === undefined && this.#questions.size >= LIVE_STREAM_QUESTIONS_MAX) {
@@ -70,53 +107,68 @@ export class LiveAnswers {
     const listener: Listener = { call, isBusy: false };
     question.listeners.add(listener);
     this.#questions.set(name, question);
-    if (known === undefined || this.#isLost) void this.#reopen();
-    else void Promise.resolve().then(() => this.#publish());
+    void this.#onChange();
     return () => {
       if (!question.listeners.delete(listener) || question.listeners.size > 0) return;
       this.#questions.delete(name);
-      void this.#reopen();
+      void this.#onChange();
     };
   }
 
   /** Resolves once the answers show the block, or are marked as stale. */
   async reach(seq: number): Promise<void> {
     const untilMs = this.#timers.now() + OWN_WRITE_MS;
+    if (this.#seq < seq) this.#changed.notify();
     while (this.#questions.size > 0 && !this.#isLost && this.#seq < seq && this.#timers.now() < untilMs)
-      await this.#changed.wait(untilMs - this.#timers.now());
+      await this.#published.wait(untilMs - this.#timers.now());
     this.#writtenSeq = Math.max(this.#writtenSeq, seq);
     this.#publish();
   }
 
-  async #reopen(): Promise<void> {
-    this.#open.abort();
-    this.#open = new AbortController();
-    const { signal } = this.#open;
+  async #onChange(): Promise<void> {
+    await Promise.resolve(); // Questions that begin and end together make one change.
+    if (this.#questions.size === 0) {
+      this.#running?.abort();
+      this.#running = undefined;
+    } else if (this.#running === undefined) void this.#run((this.#running = new AbortController()).signal);
     this.#changed.notify();
-    await Promise.resolve(); // Questions that begin together share the first request.
-    while (!signal.aborted && this.#questions.size > 0) {
-      const questions = [...this.#questions.values()];
-      const payloads = questions.map(({ payload }) => payload);
-      const take = (update: LiveUpdate): void => (signal.aborted ? undefined : this.#take(questions, update));
-      const error = await this.#stream(payloads, take, signal).catch((reason: Error) => reason);
+    this.#publish();
+  }
+
+  async #run(signal: AbortSignal): Promise<void> {
+    const asking: Asking = {
+      questions: () => [...this.#questions.values()],
+      changed: this.#changed,
+      take: (asked, update) => (signal.aborted ? undefined : this.#take(asked as Map<number, Question>, update)),
+      doubt: (isDoubted) => {
+        if (signal.aborted || this.#isLost === isDoubted) return;
+        this.#isLost = isDoubted;
+        this.#publish();
+      },
+    };
+    while (!signal.aborted) {
+      const error = await this.#supply(asking, signal).catch((reason: Error) => reason);
       if (signal.aborted) return;
       const mayPass = error instanceof NarsesError && PASSING_CODES.includes(error.code);
+      // The next change of the questions tries again, even if a listener makes it.
+      if (!mayPass) this.#running = undefined;
       this.#lose(error, mayPass);
       if (!mayPass) return;
       await new Signal(this.#timers).wait(RETRY_MS);
     }
   }
 
-  #take(questions: readonly Question[], { seq, answers }: LiveUpdate): void {
+  #take(asked: ReadonlyMap<number, Question>, { seq, version, answers }: LiveUpdate): void {
     if (seq < this.#seq)
       throw new NarsesError("UNAVAILABLE", `the answers went back from block ${this.#seq} to ${seq}`);
     for (const { index, bytes } of answers) {
-      const question = questions[index];
+      const question = asked.get(index);
       if (question === undefined || (question.bytes !== undefined && bytesEqual(question.bytes, bytes))) continue;
       question.bytes = bytes;
       question.outcome = outcomeOf(bytes, seq);
     }
     this.#seq = seq;
+    this.#version = version;
     this.#isLost = false;
     this.#publish();
   }
@@ -135,17 +187,18 @@ export class LiveAnswers {
   /** Calls all listeners in one turn, so that a page draws the answers of one block together. */
   #publish(): void {
     const isStale = this.#isLost || this.#seq < this.#writtenSeq;
+    const version = this.#version;
     for (const { outcome, listeners } of this.#questions.values()) {
       if (outcome === undefined) continue;
       for (const listener of listeners) {
         const { shown, isBusy } = listener;
-        if (isBusy || (shown?.outcome === outcome && shown.isStale === isStale)) continue;
-        listener.shown = { outcome, isStale };
+        if (isBusy || (shown?.outcome === outcome && shown.isStale === isStale && shown.version === version)) continue;
+        listener.shown = { outcome, isStale, version };
         // The failure of a listener becomes an unhandled rejection, and the other listeners are still called.
-        void this.#tell(listener, { ...outcome, seq: this.#seq, isStale });
+        void this.#tell(listener, { ...outcome, seq: this.#seq, isStale, version });
       }
     }
-    this.#changed.notify();
+    this.#published.notify();
   }
 
   async #tell(listener: Listener, answer: LiveAnswer): Promise<void> {

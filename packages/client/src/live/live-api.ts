@@ -11,6 +11,11 @@ export interface LiveAnswer<Answer = unknown> {
   readonly seq: number;
   /** True while the answer may be out of date, for example because the connection is lost. */
   readonly isStale: boolean;
+  /**
+   * The version of the rules that gave the answer. A page whose own `app.version` is lower should be loaded again. It is
+   * undefined before the first answer, and with a gateway of release 0.6.
+   */
+  readonly version?: number | undefined;
 }
 
 /** What the results of `follow` and `connectGateway` have in common. */
@@ -18,6 +23,7 @@ export interface LiveSource<Question = unknown, Answer = unknown, Types extends 
   /**
    * Calls the listener with the answer, and again whenever it changes. The returned function ends that. A listener that
    * returns a promise gets the newest answer once that has resolved. An answer from a gateway is that gateway's word.
+   * A property that is undefined counts as absent, and a question that cannot be asked reaches the listener as an error.
    *
    * @throws NarsesError OVERLOADED if the client of a gateway has 100 different live questions already.
    * @example
@@ -31,6 +37,10 @@ export interface LiveSource<Question = unknown, Answer = unknown, Types extends 
 
 /** The most live questions of one page or stream. A further one is refused. */
 export const LIVE_STREAM_QUESTIONS_MAX = 100;
+/** The most live questions of one mirror or gateway. Further ones fail with OVERLOADED. */
+export const LIVE_QUESTIONS_MAX = 10_000;
+/** The most single reads that wait for one mirror. Further ones fail with OVERLOADED. */
+export const WAITING_READS_MAX = 1_000;
 
 export interface Asker {
   readonly publicKey: Uint8Array;
@@ -46,15 +56,24 @@ export interface LiveRequest extends Asker {
 /** The encoded results that have changed. Together with the others, they are the answers after the block `seq`. */
 export interface LiveUpdate {
   readonly seq: number;
+  readonly version?: number | undefined;
   readonly answers: readonly { readonly index: number; readonly bytes: Uint8Array }[];
+}
+
+/** A change of a stream's questions. A new question gets an index that the stream has never used. */
+export interface LiveChange {
+  readonly added: ReadonlyMap<number, Uint8Array>;
+  readonly removed: readonly number[];
 }
 
 /**
  * Sends updates until it fails or is aborted, and then rejects. The first update is linearizable and has every answer,
  * so a new stream never goes back behind an earlier one. Each further update is computed after `send` has resolved.
+ * The first answer to a question from `nextChange` is linearizable too.
  */
-export type LiveStream<Request = LiveRequest> = (
-  request: Request,
+export type LiveStream = (
+  request: LiveRequest,
   send: (update: LiveUpdate) => Promise<void> | void,
   signal: AbortSignal,
+  nextChange?: () => Promise<LiveChange>,
 ) => Promise<never>;

@@ -7,14 +7,16 @@ import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { EventStreams, isEventSource, retryLater } from "./event-streams.ts";
 import { allowedOriginOf, checkSender, createGuard } from "./guard.ts";
 import { answerTo, HttpError } from "./http-error.ts";
-import { jsonResponse } from "./json.ts";
+import { jsonResponse, readJson } from "./json.ts";
 import { openApiDocument } from "./openapi.ts";
 import type { GatewayOptions, MirrorGatewayOptions } from "./options.ts";
 import { addRoutes } from "./routes.ts";
 import { sendPage } from "../listen/http.ts";
 import { gatewayPages, replicaMetrics, type Pages } from "../listen/pages.ts";
 import { whyNotReady } from "./quorum.ts";
-import { addLiveRoute } from "./live-route.ts";
+import { LiveStreams } from "./live-streams.ts";
+import { streamResponse } from "./outlet.ts";
+import { createUpgrade, type Upgrade } from "./socket-route.ts";
 
 /** The largest request body of a gateway, unless its program sets another limit. A larger one gets the status 413. */
 export const GATEWAY_BODY_BYTES_MAX: number = 1 << 20;
@@ -34,6 +36,11 @@ const withHeaders =
     const { headers } = context.res;
     headers.set("x-content-type-options", "nosniff");
     headers.set("referrer-policy", "no-referrer");
+    // A proxy that compresses or buffers a stream holds its events back. The second header is for nginx.
+    if (headers.get("content-type")?.startsWith("text/event-stream") === true) {
+      headers.append("cache-control", "no-transform");
+      headers.set("x-accel-buffering", "no");
+    }
     if (options.allowedOrigins !== undefined) headers.set("vary", "origin");
     const origin = allowedOriginOf(context.req.raw, options);
     if (origin !== undefined) headers.set("access-control-allow-origin", origin);
@@ -81,6 +88,7 @@ async function outlastingUpload(response: Response, { incoming, outgoing }: Http
 
 export interface GatewayApp {
   readonly fetch: (request: Request, env: unknown) => Response | Promise<Response>;
+  readonly upgrade: Upgrade;
   readonly routes: Hono["routes"];
   readonly pages: Pages;
   /** Ends the event streams. */
@@ -91,7 +99,7 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
   const { connection, note, signer, bodyBytesMax = GATEWAY_BODY_BYTES_MAX, refusalStatus = {} } = options;
   const app = new Hono();
   const guard = createGuard(options);
-  const streams = new EventStreams();
+  const streams = new EventStreams(guard);
   const further = atOnce(options.routes?.(guard), "startGateway: `routes` must be synchronous");
   const pages = gatewayPages(
     async () => whyNotReady(await connection()) === undefined,
@@ -107,7 +115,11 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
   app.use(withHeaders(options), admitting(options), limitingBody(bodyBytesMax));
   addRoutes(app, { options, guard, streams });
   const { ownMirror: mirror } = options;
-  if (mirror !== undefined) addLiveRoute(app, { ...options, guard, mirror });
+  const live = mirror && new LiveStreams({ ...options, guard, mirror });
+  if (live !== undefined)
+    app.post("/query/live", (context) =>
+      streamResponse(context, (outlet) => live.serve(context, () => readJson(context.req.raw), outlet)),
+    );
   app.get("/openapi.json", async () =>
     jsonResponse(
       openApiDocument({
@@ -131,5 +143,6 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
   });
   const fetch: GatewayApp["fetch"] = async (request, env) =>
     outlastingUpload(await app.fetch(request, env), env as HttpBindings);
-  return { fetch, routes: app.routes, pages, close: () => streams.close() };
+  const upgrade = createUpgrade({ options, guard, events: streams, live, bodyBytesMax });
+  return { fetch, upgrade, routes: app.routes, pages, close: () => streams.close() };
 }

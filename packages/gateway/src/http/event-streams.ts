@@ -1,39 +1,40 @@
 /** Serves `GET /events` as server-sent events, which resume after the header `Last-Event-ID`, or as one page. */
-import type { HttpBindings } from "@hono/node-server";
 import { cursorText, parseCursor, type AppClient, type EventCursor } from "@narses/client";
+import { ALIVE_MS, untilAborted } from "@narses/client/internal";
 import { NarsesError } from "@narses/core";
 import type { Context } from "hono";
-import { streamSSE, type SSEStreamingApi } from "hono/streaming";
 import { toJson } from "./exact-json.ts";
 import { EventHub, isAfter, type Page } from "./event-hub.ts";
+import { FairShare } from "./fair-share.ts";
+import type { Asked, Guard } from "./guard.ts";
 import { HttpError, invalidRequest } from "./http-error.ts";
 import { JSON_HEADERS } from "./json.ts";
 import type { GatewayConnection } from "./options.ts";
+import { ALIVE, STREAM_HEADERS, streamResponse, type Outlet } from "./outlet.ts";
 import { awaitQuorum } from "./quorum.ts";
 
-/** The most event streams of a gateway. A further one gets the status 503. */
-export const GATEWAY_LISTENERS_MAX = 100;
-/** A gateway closes an event stream whose consumer has read nothing for this long. The consumer can resume. */
-export const GATEWAY_STALL_MS_MAX = 60_000;
-/** The keep-alive interval of an idle stream. Proxies close silent connections. */
-const ALIVE_MS = 15_000;
+/** The most event streams of a gateway. A further one gets the status 503, unless another caller has more. */
+export const GATEWAY_LISTENERS_MAX = 300;
+/** A read of older events from the replicas returns what it has after this long. */
+const READ_MS = 15_000;
 /** The highest `limit` of `GET /events`. A higher one gets the status 400. */
 export const GATEWAY_PAGE_EVENTS_MAX = 1_000;
 /** How long the start of a stream, or a page, waits for the replicas. */
 const WAIT_MS = 10_000;
 const RETRY_MS = 2_000;
 const PARAMETERS = ["from", "after", "limit", "ticket"];
-export const STREAM_HEADERS = { "content-type": "text/event-stream", "cache-control": "no-store" };
 const BEGINNING: EventCursor = { seq: 0, index: Infinity };
 
 /** Returns a stored position as `after`, or the position before a block as `from`. Neither means now. */
-function startOf({ req }: Context): { readonly after?: EventCursor; readonly from?: EventCursor } {
-  const unknown = Object.keys(req.query()).find((name) => !PARAMETERS.includes(name));
+function startOf({ url, headers }: Request): { readonly after?: EventCursor; readonly from?: EventCursor } {
+  const { searchParams } = new URL(url);
+  const unknown = [...searchParams.keys()].find((name) => !PARAMETERS.includes(name));
   if (unknown !== undefined) throw invalidRequest(`the parameters are ${PARAMETERS.join(", ")}`, unknown);
-  const [from, after, resumed] = [req.query("from"), req.query("after"), req.header("last-event-id")];
+  const [from, after] = ["from", "after"].map((name) => searchParams.get(name) ?? undefined);
+  const resumed = headers.get("last-event-id") ?? "";
   if (from !== undefined && after !== undefined) throw invalidRequest("pass either from=BLOCK or after=ID", "from");
   // A browser that reconnects repeats the first URL, so the header wins.
-  const [field, text] = resumed !== undefined && resumed !== "" ? ["Last-Event-ID", resumed] : ["after", after];
+  const [field, text] = resumed !== "" ? ["Last-Event-ID", resumed] : ["after", after];
   if (text !== undefined) {
     const cursor = parseCursor(text);
     if (cursor !== undefined) return { after: cursor };
@@ -77,10 +78,15 @@ async function servePage(hub: EventHub, start: EventCursor | undefined, limit: n
 
 export class EventStreams {
   #hub: { readonly connection: GatewayConnection; readonly hub: EventHub } | undefined;
-  #listeners = 0;
+  readonly #listeners = new FairShare(GATEWAY_LISTENERS_MAX);
+  readonly #guard: Guard;
+
+  constructor(guard: Guard) {
+    this.#guard = guard;
+  }
 
   async serve(context: Context, connection: GatewayConnection): Promise<Response> {
-    const { after, from } = startOf(context);
+    const { after, from } = startOf(context.req.raw);
     const limit = limitOf(context);
     if (limit !== undefined) {
       await awaitQuorum(connection); // Otherwise an outage would look like the end of the events.
@@ -88,31 +94,35 @@ export class EventStreams {
     }
     // Hono answers HEAD with the handler of GET and drops the body, so a stream would never learn that nobody reads it.
     if (context.req.method === "HEAD") return context.body(null, 200, STREAM_HEADERS);
+    return streamResponse(context, (outlet) => this.stream(context, connection, outlet));
+  }
+
+  /** Throws only before its first write. */
+  async stream(asked: Asked, connection: GatewayConnection, outlet: Outlet): Promise<void> {
+    const { after, from } = startOf(asked.req.raw);
     const hub = await this.#hubOf(connection);
     try {
       await hub.admit(after ?? BEGINNING, WAIT_MS);
     } catch (error) {
       if (after === undefined || !(error instanceof NarsesError) || error.code !== "POSITION_INVALID") throw error;
       // A page cannot read the body of an error. The id makes sure that a page which connects again is refused again.
-      return new Response(`id: ${cursorText(after)}\n${failureText(error)}`, { headers: STREAM_HEADERS });
+      return outlet.write(`id: ${cursorText(after)}\n${failureText(error)}`);
     }
     const start = after ?? from ?? hub.end;
-    // A consumer that loses its connection before the first event resumes from this id. A future id would be refused.
-    const opening = after !== undefined || hub.knows(start) ? `id: ${hub.idOf(start)}\n\n` : ": alive\n\n";
-    if (this.#listeners >= GATEWAY_LISTENERS_MAX) {
+    const release = this.#listeners.take(this.#guard.callerOf(asked), 1, outlet.drop);
+    if (release === undefined) {
       const message = `the gateway has reached its limit of ${GATEWAY_LISTENERS_MAX} event streams; try again later`;
       throw new HttpError(503, "TOO_MANY_LISTENERS", message);
     }
-    context.header("x-accel-buffering", "no"); // Otherwise nginx holds the events back.
-    const { socket } = (context.env as HttpBindings).incoming;
-    return streamSSE(context, async (stream) => {
-      const gone = new Promise<void>((resolve) => (socket.destroyed ? resolve() : socket.once("close", resolve)));
-      this.#listeners++;
-      // The response to a pipelined request is not closed with its connection.
-      void gone.then(() => stream.abort());
-      await Promise.race([gone, send(stream, hub, { start, opening, drop: () => socket.destroy() })]);
-      this.#listeners--;
-    });
+    const alive = setInterval(() => void outlet.write(ALIVE), ALIVE_MS);
+    try {
+      // A consumer that loses its connection before the first event resumes from this id. A future id would be refused.
+      await outlet.write(after !== undefined || hub.knows(start) ? `id: ${hub.idOf(start)}\n\n` : ALIVE);
+      await send(outlet, hub, start);
+    } finally {
+      clearInterval(alive);
+      release();
+    }
   }
 
   close(): void {
@@ -134,33 +144,17 @@ export class EventStreams {
   }
 }
 
-interface Consumer {
-  readonly start: EventCursor;
-  /** The first text of the stream. */
-  readonly opening: string;
-  readonly drop: () => void;
-}
-
 /** Sends events until the consumer is gone or the hub fails. It never rejects. */
-async function send(stream: SSEStreamingApi, hub: EventHub, { start, opening, drop }: Consumer): Promise<void> {
-  let writtenMs = 0;
-  const write = async (text: string): Promise<void> => {
-    const stalled = setTimeout(drop, GATEWAY_STALL_MS_MAX).unref();
-    await stream.write(text);
-    clearTimeout(stalled);
-    writtenMs = performance.now();
-  };
-  await write(opening);
+async function send(outlet: Outlet, hub: EventHub, start: EventCursor): Promise<void> {
   try {
-    for (let cursor = start; !stream.aborted; ) {
-      const { events, next } = await hub.read(cursor, ALIVE_MS);
+    for (let cursor = start; !outlet.signal.aborted; ) {
+      const { events, next } = await untilAborted(hub.read(cursor, READ_MS), outlet.signal);
       cursor = next;
       const text = events.map((event) => `id: ${hub.idOf(event)}\ndata: ${event.text}\n\n`).join("");
-      if (text !== "") await write(text);
-      else if (performance.now() - writtenMs >= ALIVE_MS / 2) await write(": alive\n\n");
+      if (text !== "") await outlet.write(text);
     }
   } catch (error) {
     // After any other failure the stream just ends, and the consumer resumes.
-    if (error instanceof HttpError) await write(failureText(error));
+    if (error instanceof HttpError && !outlet.signal.aborted) await outlet.write(failureText(error));
   }
 }

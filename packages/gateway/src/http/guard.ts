@@ -4,12 +4,13 @@
  */
 import type { HttpBindings } from "@hono/node-server";
 import { atOnce } from "@narses/core";
-import type { Context } from "hono";
 import { HttpError } from "./http-error.ts";
 import type { GatewayGuard, GatewayOptions } from "./options.ts";
 import { createRateLimit } from "./rate-limit.ts";
+import { nameOfToken } from "../listen/tickets.ts";
 import { bearerToken, mayAct, type TokenRole, type Tokens } from "../listen/tokens.ts";
-import { isLoopback } from "../listen/address.ts";
+import type { Caller } from "./fair-share.ts";
+import { isLoopback, networkOf } from "../listen/address.ts";
 
 /** The rate-limit cost of a request that the replicas must order. */
 export const ORDERED_COST = 5;
@@ -71,16 +72,29 @@ function checkToken(request: Request, tokens: Tokens, needed: TokenRole): void {
   throw new HttpError(403, "ROLE_LACKING", message);
 }
 
+/** A request, as Hono's context or a stream of the WebSocket has it. */
+export type Asked = Parameters<GatewayGuard["allow"]>[0];
+
 export interface Guard extends GatewayGuard {
+  /** Charges `cost` against the rate limit, and asks for no token. */
+  admit(asked: Asked, cost: number): void;
+  /** Names the caller of a request that was allowed. */
+  callerOf(asked: Asked): Caller;
   /** Admits a reader of events, who may have a ticket in place of a token. */
-  allowEvents(context: Context): void;
+  allowEvents(asked: Asked): void;
   /** Adds to the cost of a request that was allowed. */
-  charge(context: Context, cost: number): void;
+  charge(asked: Asked, cost: number): void;
+}
+
+/** Only `/events` checks a ticket. */
+function ticketIn({ url }: Request): string | undefined {
+  const { pathname, searchParams } = new URL(url);
+  return pathname === "/events" ? (searchParams.get("ticket") ?? undefined) : undefined;
 }
 
 const addressOf = (env: unknown): string => (env as HttpBindings).incoming.socket.remoteAddress ?? "";
 
-export function createGuard({ tokens, rate }: GatewayOptions): Guard {
+export function createGuard({ tokens, rate, behindProxy }: GatewayOptions): Guard {
   const limit = rate === undefined ? undefined : createRateLimit(rate, () => performance.now());
   const checkRate = (env: unknown, cost: number): void => {
     const seconds = Math.ceil((limit?.take(addressOf(env), cost) ?? 0) / 1_000);
@@ -89,6 +103,14 @@ export function createGuard({ tokens, rate }: GatewayOptions): Guard {
     throw new HttpError(429, "RATE_LIMITED", message).withHeader("retry-after", String(seconds));
   };
   return {
+    admit: ({ env }, cost) => checkRate(env, cost),
+    callerOf({ req, env }) {
+      // A ticket is checked in place of the token, and its second part stands for the token that it came from.
+      const token = tokens && (ticketIn(req.raw)?.split(".")[1] ?? nameOfToken(tokenOf(req.raw) ?? ""));
+      // A proxy appends the address that it sees. Anything before that is the caller's own claim.
+      const forwarded = behindProxy === true ? req.raw.headers.get("x-forwarded-for")?.split(",").at(-1) : undefined;
+      return [token ?? "", networkOf(forwarded?.trim() ?? addressOf(env))];
+    },
     allow({ req, env }, needed, cost) {
       checkRate(env, cost);
       if (tokens !== undefined) checkToken(req.raw, tokens, needed);
@@ -96,7 +118,7 @@ export function createGuard({ tokens, rate }: GatewayOptions): Guard {
     allowEvents({ req, env }) {
       checkRate(env, 1);
       if (tokens === undefined) return;
-      const ticket = req.query("ticket");
+      const ticket = ticketIn(req.raw);
       if (ticket === undefined) return checkToken(req.raw, tokens, "reader");
       if (atOnce(tokens.admitsTicket?.(ticket), "admitsTicket must be synchronous") === true) return;
       const message = "the ticket is invalid or has expired; get a new one from POST /events/ticket";

@@ -61,3 +61,9 @@ export function verifiedRequest({ questions, signed }: Body, ownId: string): Liv
   const payloads = questions.map((text) => new Uint8Array(Buffer.from(text, "base64")));
   return { questions: payloads, publicKey: fromHex(publicKey as string), isForwarded: true };
 }
+
+/** Returns the hashes of the answers that the caller already has, by the index of their questions. */
+export function heldIn({ signed }: Body): readonly unknown[] {
+  const { held } = (signed ?? {}) as Record<string, unknown>;
+  return Array.isArray(held) ? held.slice(0, LIVE_STREAM_QUESTIONS_MAX) : [];
+}

@@ -34,6 +34,8 @@ interface SignerRequest {
   readonly token: string | undefined;
   /** How a question should be answered. */
   readonly consistency?: "ordered" | "fast";
+  /** Is aborted when nobody waits for the answer to a question any more. */
+  readonly signal?: AbortSignal;
 }
 
 /** Signs requests on behalf of the gateway's users. */
@@ -108,7 +110,11 @@ export interface GatewayMirror {
   /** Returns the public key with which the gateway signs for a token, or undefined if it signs nothing. */
   callerOf(token: string | undefined): Promise<Uint8Array | undefined>;
   /** Returns the encoded result of a linearizable read. Without this method, `/query` orders every read. */
-  readonly ask?: (question: Uint8Array, asker: Asker) => Promise<{ readonly seq: number; readonly bytes: Uint8Array }>;
+  readonly ask?: (
+    question: Uint8Array,
+    asker: Asker,
+    signal: AbortSignal,
+  ) => Promise<{ readonly seq: number; readonly bytes: Uint8Array }>;
   readonly stream: LiveStream;
 }
 

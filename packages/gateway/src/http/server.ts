@@ -1,17 +1,40 @@
 /** Runs the gateway's HTTP server. */
+import { IncomingMessage } from "node:http";
+import type { Socket } from "node:net";
+import { SOCKET_PATH } from "@narses/client/internal";
 import { CommandError, EXIT, unawaited } from "@narses/core/internal";
 import { NarsesError, type Logger } from "@narses/core";
 import { isLoopback } from "../listen/address.ts";
 import type { GatewayOptions } from "./options.ts";
+import { Crowding } from "../listen/crowding.ts";
 import { checkExposure } from "../listen/exposure.ts";
 import { createHttpServer } from "../listen/http.ts";
 import { listen, urlOf } from "../listen/listener.ts";
 import { openProbePorts } from "../listen/probe-ports.ts";
 
+/** A gateway keeps an idle connection this long. A load balancer usually keeps it for 60 s, and must close it first. */
+const GATEWAY_IDLE_MS_MAX = 75_000;
 /** The time limits for a request's headers and for the whole request, in milliseconds. */
-const LIMITS = { headersTimeout: 10_000, requestTimeout: 30_000 };
-/** The most open connections of a gateway. Further ones are closed at once. */
-export const GATEWAY_CONNECTIONS_MAX = 500;
+const LIMITS = { headersTimeout: 10_000, requestTimeout: 30_000, keepAliveTimeout: GATEWAY_IDLE_MS_MAX };
+/** The most open connections of a gateway. An idle one then makes room, or else one of the network that has most. */
+export const GATEWAY_CONNECTIONS_MAX = 1_000;
+
+/**
+ * Only a WebSocket at its path counts as an upgrade. Some HTTP clients offer HTTP/2 with every request, and Node would
+ * no longer answer those once the server listens for upgrades.
+ */
+class GatewayRequest extends IncomingMessage {
+  declare private offersUpgrade: boolean;
+
+  get upgrade(): boolean {
+    const isSocket = this.url === SOCKET_PATH && this.headers.upgrade?.toLowerCase() === "websocket";
+    return this.offersUpgrade && (isSocket || this.method === "CONNECT");
+  }
+
+  set upgrade(isOffered: boolean) {
+    this.offersUpgrade = isOffered;
+  }
+}
 
 /** A running gateway. */
 export interface Gateway {
@@ -46,22 +69,32 @@ function startError(error: Error, port: number): CommandError {
 export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   checkExposure(options);
   const [{ getRequestListener }, { createApp }] = await Promise.all([import("@hono/node-server"), import("./app.ts")]);
-  const { fetch, pages, close } = createApp(options);
+  const { fetch, upgrade, pages, close } = createApp(options);
   const { host, port, tls: certificate, tlsFiles: tls, note } = options;
   const log: Logger["info"] = ({ problem }, text) =>
     unawaited(note(typeof problem === "string" ? `${text} (${problem})` : text));
   const logger = { debug: log, info: log, warn: log, error: log };
-  const listening = { address: { host, port }, tls, certificate, logger, connectionsMax: GATEWAY_CONNECTIONS_MAX };
-  const listener = await listen(listening).catch((error: Error) => Promise.reject(startError(error, port)));
+  const http = createHttpServer({ ...LIMITS, IncomingMessage: GatewayRequest }, logger, getRequestListener(fetch));
+  const crowding = new Crowding(http.on("upgrade", upgrade));
+  const bounds = {
+    connectionsMax: GATEWAY_CONNECTIONS_MAX,
+    victimAmong: (sockets: readonly Socket[]) => crowding.victimAmong(sockets),
+  };
+  const listener = await listen({ address: { host, port }, tls, certificate, logger, ...bounds }).catch(
+    (error: Error) => {
+      http.close();
+      throw startError(error, port);
+    },
+  );
   if (!listener.isSecure && !isLoopback(host))
     unawaited(note(`warning: ${host} is served without TLS, so let only your TLS proxy reach this port`));
   const closePorts = await openProbePorts(options.metricsUrls, { tls, logger, pages: () => pages }).catch(
     async (error: unknown) => {
+      http.close();
       await listener.close();
       throw error;
     },
   );
-  const http = createHttpServer(LIMITS, logger, getRequestListener(fetch));
   listener.accept((socket) => http.emit("connection", socket));
   return {
     url: urlOf(listener),

@@ -43,7 +43,8 @@ export function createSigner(
     },
     async query(question, request) {
       await awaitQuorum(connection);
-      const answer = await (client as AppClient).query(question, { consistency: request?.consistency ?? "ordered" });
+      const { consistency = "ordered", signal } = request ?? {};
+      const answer = await (client as AppClient).query(question, { consistency, ...(signal && { signal }) });
       // A request for a receipt is always ordered.
       return answer.consistency === "fast" ? { ...answer, receipt: () => "" } : { ...answer, ...answerOf(answer) };
     },

@@ -1,12 +1,14 @@
 /** The routes on which a gateway signs for its users. */
-import { outcomeOf } from "@narses/client/internal";
+import { outcomeOf, WAITING_READS_MAX } from "@narses/client/internal";
 import { conforming, NarsesError } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import type { Context, Hono } from "hono";
+import { FairShare } from "./fair-share.ts";
 import { ORDERED_COST, tokenOf, type Guard } from "./guard.ts";
-import { answerTo, invalidRequest } from "./http-error.ts";
+import { answerTo, HttpError, invalidRequest } from "./http-error.ts";
 import { jsonResponse, readJson } from "./json.ts";
 import type { GatewaySigner, MirrorGatewayOptions, SignedAnswer } from "./options.ts";
+import { whileConnected } from "./outlet.ts";
 import { awaitQuorum } from "./quorum.ts";
 
 /** The most operations in one request to `/submit-many`. A longer list gets the status 400. */
@@ -41,7 +43,7 @@ const bodyOf = (context: Context, { result, seq, receipt }: SignedAnswer): objec
 /** Returns undefined if the mirror gives no answer. An ordered read then gets the answer or the error of the replicas. */
 async function askMirror(
   question: unknown,
-  token: string | undefined,
+  { token, signal }: { readonly token: string | undefined; readonly signal: AbortSignal },
   { ownMirror, signer, connection }: MirrorGatewayOptions,
 ): Promise<object | undefined> {
   if (ownMirror?.ask === undefined) return undefined;
@@ -50,9 +52,10 @@ async function askMirror(
   const attempt = async (): Promise<Awaited<ReturnType<typeof ask>> | undefined> => {
     conforming("question", (await signer?.app?.())?.question, question);
     const publicKey = await ownMirror.callerOf(token);
-    return publicKey && ask(encodePayload(question), { publicKey, isForwarded: false });
+    return publicKey && ask(encodePayload(question), { publicKey, isForwarded: false }, signal);
   };
   const answer = await attempt().catch((error: unknown) => {
+    signal.throwIfAborted();
     // Ordering the excess would pass one gateway's overload on to every replica.
     if (error instanceof NarsesError && error.code === "OVERLOADED") throw error;
   });
@@ -62,16 +65,22 @@ async function askMirror(
   return { result, seq: answer.seq };
 }
 
-async function query(context: Context, signer: GatewaySigner, options: MirrorGatewayOptions): Promise<object> {
+async function query(
+  context: Context,
+  signal: AbortSignal,
+  signer: GatewaySigner,
+  options: MirrorGatewayOptions,
+): Promise<object> {
   const { raw } = context.req;
   const asked = context.req.query("consistency");
   if (asked !== undefined && asked !== "fast" && asked !== "ordered")
     throw invalidRequest("consistency must be ordered or fast", "consistency");
   const tried = wantsReceipt(context) ? "ordered" : (asked ?? "ordered");
   const [question, token] = [await readJson(raw), tokenOf(raw)];
-  const local = asked === undefined && !wantsReceipt(context) ? await askMirror(question, token, options) : undefined;
+  const local =
+    asked === undefined && !wantsReceipt(context) ? await askMirror(question, { token, signal }, options) : undefined;
   if (local !== undefined) return local;
-  const answer = await signer.query(question, { token, consistency: tried });
+  const answer = await signer.query(question, { token, consistency: tried, signal });
   if (asked === undefined) return bodyOf(context, answer);
   const reason = tried === asked ? "this gateway orders every read" : "only an ordered read has a receipt";
   const { consistency = "ordered", fallback = reason } = answer;
@@ -109,8 +118,21 @@ export function addSigningRoutes(app: Hono, guard: Guard, signer: GatewaySigner,
     const message = "some operations may or may not have executed; repeat the request with the same keys";
     return jsonResponse({ error: { code: "IN_DOUBT", message }, outcomes }, 503);
   });
-  app.post("/query", async (context) => {
+  const reads = new FairShare(WAITING_READS_MAX);
+  const overloaded = (): HttpError =>
+    new HttpError(503, "OVERLOADED", `${WAITING_READS_MAX} reads already wait for the gateway; try again later`);
+  app.post("/query", (context) => {
     guard.allow(context, "reader", ORDERED_COST);
-    return jsonResponse(await query(context, signer, options));
+    return whileConnected(context, async (signal, abort) => {
+      const release = reads.take(guard.callerOf(context), 1, () => abort(overloaded()));
+      if (release === undefined) throw overloaded();
+      try {
+        return jsonResponse(await query(context, signal, signer, options));
+      } catch (error) {
+        throw signal.aborted ? signal.reason : error;
+      } finally {
+        release();
+      }
+    });
   });
 }

@@ -21,3 +21,11 @@ export const formatAddress = ({ host, port }: Address): string => `${isIPv6(host
 /** @example isLoopback("localhost"); // true, because only this machine reaches that host */
 export const isLoopback = (host: string): boolean =>
   isIPv4(host) ? host.startsWith("127.") : ["localhost", "::1", "[::1]"].includes(host.toLowerCase());
+
+/** Returns the first 64 bits of an IPv6 address, because one subscriber has all addresses in them. Others stay whole. */
+export function networkOf(address: string): string {
+  if (!address.includes(":") || address.includes(".")) return address.replace(/^::ffff:|:\d+$/g, "");
+  const [head = [], tail = []] = address.split("::").map((part) => part.split(":").filter((group) => group !== ""));
+  const zeros = Array.from({ length: Math.max(0, 8 - head.length - tail.length) }, () => "0");
+  return [...head, ...zeros, ...tail].slice(0, 4).join(":");
+}

@@ -11,6 +11,8 @@ import { jsonPage, type Page } from "./pages.ts";
 
 /** A refused client that still uploads after this long is disconnected. */
 const DRAIN_MS = 60_000;
+/** A client that takes nothing of its answer for this long is disconnected. Node itself would wait for ever. */
+const UNREAD_MS = 90_000;
 
 /**
  * After a pause of the process, Node runs its timers before it reads. It would then reset a kept-alive connection on
@@ -37,7 +39,9 @@ export function createHttpServer(
   const report = throttled((stack) =>
     unawaited(logger.error({ stack }, "a request failed; please report this defect")),
   );
+  const latest = new WeakMap<Socket, ServerResponse>();
   const server = createServer({ connectionsCheckingInterval: 1_000, ...limits }, (request, response) => {
+    latest.set(request.socket, response);
     response.on("error", () => undefined); // The client has disconnected.
     answer(request, response).catch((error: unknown) => {
       report(String(error instanceof Error ? error.stack : error));
@@ -45,7 +49,15 @@ export function createHttpServer(
       else sendPage(response, jsonPage(500, { error: "the request failed; see the server's log for the cause" }));
     });
   });
-  server.on("timeout", closeIfIdle);
+  server.timeout = UNREAD_MS;
+  server.on("timeout", (socket: Socket) => {
+    // The client may wait for as long as the server takes to answer.
+    const response = latest.get(socket);
+    const isAwaited = response?.req.complete === true && !response.writableEnded;
+    // A server without any limit of its own on idle connections keeps them.
+    const mayIdle = limits.keepAliveTimeout === 0 && server.timeout === UNREAD_MS;
+    if (socket.writableLength > 0 || !(isAwaited || mayIdle)) closeIfIdle(socket);
+  });
   // Node enforces the time limits only after this event.
   server.emit("listening");
   return server;

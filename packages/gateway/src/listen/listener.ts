@@ -66,6 +66,8 @@ export interface ListenOptions extends PortOptions {
    * certificate, so the server must check each request with `hasTrustedCertificate`.
    */
   readonly admitsProbes?: boolean;
+  /** Chooses the connection that is closed when there is one too many. The newcomer is the last. */
+  readonly victimAmong?: (sockets: readonly Socket[]) => Socket | undefined;
 }
 
 /** @example urlOf(listener); // "https://127.0.0.1:2379" */
@@ -122,12 +124,13 @@ function serverOf(options: ListenOptions): Server {
 function boundedSockets(server: Server, options: ListenOptions): Set<Socket> {
   const { connectionsMax = CONNECTIONS_MAX, admitsProbes = false } = options;
   const sockets = new Set<Socket>();
-  if (!admitsProbes) server.maxConnections = connectionsMax;
+  const victimAmong = admitsProbes ? ([oldest]: readonly Socket[]) => oldest : options.victimAmong;
+  if (victimAmong === undefined) server.maxConnections = connectionsMax;
   server.on("connection", (socket) => {
-    const [oldest] = sockets;
-    if (admitsProbes && oldest !== undefined && sockets.size >= connectionsMax) sockets.delete(oldest.destroy());
     sockets.add(socket);
     socket.once("close", () => sockets.delete(socket));
+    const victim = sockets.size > connectionsMax ? victimAmong?.([...sockets]) : undefined;
+    if (victim !== undefined) sockets.delete(victim.destroy());
   });
   return sockets;
 }

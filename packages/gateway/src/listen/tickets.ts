@@ -11,6 +11,7 @@ export const hashOf = (token: string): Buffer => createHash("sha256").update(tok
 
 const macOf = (tokenHash: Buffer, text: string): string => createHmac("sha256", tokenHash).update(text).digest("hex");
 const nameOf = (tokenHash: Buffer): string => macOf(tokenHash, "name").slice(0, 16);
+export const nameOfToken = (token: string): string => nameOf(hashOf(token));
 
 export const ticketOf = (tokenHash: Buffer, expires: number): string =>
   `${expires}.${nameOf(tokenHash)}.${macOf(tokenHash, `events ${expires}`)}`;

@@ -163,10 +163,12 @@ export class RunningMirror implements Mirror {
 
   live(question: unknown, listener: (answer: LiveAnswer) => unknown): () => void {
     const asker = { publicKey: this.client.publicKey, isForwarded: false };
-    const answers = new LiveAnswers(
-      (questions, send, signal) => this.readers.stream({ ...asker, questions }, send, signal),
-      this.#parts.timers,
-    );
+    // Each question has its own stream, whose questions therefore never change.
+    const answers = new LiveAnswers((asking, signal) => {
+      const asked = asking.questions();
+      const request = { ...asker, questions: asked.map(({ payload }) => payload) };
+      return this.readers.stream(request, (update) => asking.take(new Map(asked.entries()), update), signal);
+    }, this.#parts.timers);
     return answers.add(question, listener);
   }
 

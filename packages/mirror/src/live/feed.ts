@@ -1,7 +1,7 @@
 /** The live questions of one reader. A block only marks them, and they run when the reader can take new answers. */
 import { toHex } from "@narses/core";
 import type { Timers } from "@narses/client";
-import type { LiveRequest, LiveUpdate } from "@narses/client/internal";
+import type { LiveChange, LiveRequest, LiveUpdate } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import { clientIdOf } from "@narses/wire";
 import { OUT_OF_TIME, refusal, type Answerer, ENDED_MS } from "./answerer.ts";
@@ -29,6 +29,7 @@ export interface FeedParts {
 interface Question {
   readonly payload: Uint8Array;
   isTouched: boolean;
+  lacksRoom: boolean;
   /** The hash and the size of the answer that the reader has. */
   hash: string;
   size: number;
@@ -40,7 +41,7 @@ interface Question {
 export class Feed {
   readonly #request: LiveRequest;
   readonly #parts: FeedParts;
-  readonly #questions: readonly Question[];
+  readonly #questions = new Map<number, Question>();
   readonly #unwatchWrites: () => void;
   #unwatchAccess: (() => void) | undefined;
   /** A page waits for the block of its own write, even if that changes no answer. */
@@ -50,7 +51,7 @@ export class Feed {
   constructor(request: LiveRequest, parts: FeedParts) {
     this.#request = request;
     this.#parts = parts;
-    this.#questions = request.questions.map((payload) => ({ payload, isTouched: true, hash: "", size: 0, pauseMs: 0 }));
+    this.change({ added: new Map(request.questions.entries()), removed: [] });
     const writes = new ReadSet();
     if (request.isForwarded) writes.keys.add(blocksOf(clientIdOf(hasher, request.publicKey)));
     this.#unwatchWrites = parts.watches.add(writes, () => {
@@ -59,8 +60,20 @@ export class Feed {
     });
   }
 
+  /** The caller wakes the reader. */
+  change({ added, removed }: LiveChange): void {
+    for (const index of removed) {
+      this.#questions.get(index)?.unwatch?.();
+      this.#size -= this.#questions.get(index)?.size ?? 0;
+      this.#questions.delete(index);
+    }
+    if (removed.length > 0) for (const question of this.#questions.values()) question.isTouched ||= question.lacksRoom;
+    for (const [index, payload] of added)
+      this.#questions.set(index, { payload, isTouched: true, lacksRoom: false, hash: "", size: 0, pauseMs: 0 });
+  }
+
   touchAll(): void {
-    for (const question of this.#questions) question.isTouched = true;
+    for (const question of this.#questions.values()) question.isTouched = true;
     this.#owesBlock = true;
     this.#parts.wake();
   }
@@ -77,7 +90,7 @@ export class Feed {
     this.#unwatchAccess?.();
     this.#unwatchAccess = watches.add(access, wake);
     const untilMs = timers.now() + LIMITS_PER_UPDATE * answerer.limitMs;
-    const answers = this.#questions.flatMap((question, index) => {
+    const answers = [...this.#questions].flatMap(([index, question]) => {
       const bytes = question.isTouched ? this.#renew(question, timers.now() < untilMs) : undefined;
       return bytes === undefined ? [] : [{ index, bytes }];
     });
@@ -89,7 +102,7 @@ export class Feed {
   close(): void {
     this.#unwatchWrites();
     this.#unwatchAccess?.();
-    for (const { unwatch } of this.#questions) unwatch?.();
+    for (const { unwatch } of this.#questions.values()) unwatch?.();
   }
 
   /** Returns the answer if it has changed. */
@@ -101,6 +114,7 @@ export class Feed {
     this.#size += bytes.length - question.size;
     question.size = bytes.length;
     question.isTouched = false;
+    question.lacksRoom = bytes === NO_ROOM;
     question.unwatch?.();
     // A busy machine may be to blame, so the question is tried again. The pause grows, because each try delays others.
     question.pauseMs = answer === OUT_OF_TIME ? Math.max(ENDED_MS, 2 * question.pauseMs) : 0;

@@ -1,6 +1,14 @@
 /** Serves the readers of a mirror in turn. A stream ends as soon as the mirror cannot show that it is up to date. */
 import { NarsesError, type Block } from "@narses/core";
-import { Signal, type Asker, type LiveStream, type LiveUpdate } from "@narses/client/internal";
+import {
+  LIVE_QUESTIONS_MAX,
+  Signal,
+  WAITING_READS_MAX,
+  type Asker,
+  type LiveChange,
+  type LiveStream,
+  type LiveUpdate,
+} from "@narses/client/internal";
 import { APP_STATE_PREFIX } from "@narses/wire";
 import { EMPTY_OPERATION } from "../follow/freshness.ts";
 import type { Mirror } from "../follow/mirror-api.ts";
@@ -10,10 +18,6 @@ import { blocksOf, EVERY_BLOCK } from "./read-set.ts";
 import { Turns } from "./turns.ts";
 import { Watches } from "./watches.ts";
 
-/** The most live questions of one mirror or gateway. Further ones fail with OVERLOADED. */
-export const LIVE_QUESTIONS_MAX = 10_000;
-/** The most single reads that wait for one mirror. Further ones fail with OVERLOADED. */
-export const WAITING_READS_MAX = 1_000;
 /** While it has live questions, a mirror asks the replicas this often whether it is up to date. */
 const CHECK_MS = 2_000;
 const SYNC_MS = 10_000;
@@ -26,6 +30,8 @@ interface Reader {
   readonly feed: Feed;
   readonly send: (update: LiveUpdate) => Promise<void> | void;
   readonly fail: (error: unknown) => void;
+  /** Is aborted when the reader has left or failed. */
+  readonly signal: AbortSignal;
   /** True while the reader waits for its turn, or is being sent an update. */
   isServed: boolean;
   isWoken: boolean;
@@ -51,40 +57,46 @@ export class Readers {
     this.#emptied = new Signal(parts.timers);
   }
 
-  /** Returns the encoded result of one linearizable read. */
-  async ask(question: Uint8Array, asker: Asker): Promise<{ readonly seq: number; readonly bytes: Uint8Array }> {
+  /** Returns the encoded result of one linearizable read. A read whose signal is aborted leaves the queue at once. */
+  async ask(
+    question: Uint8Array,
+    asker: Asker,
+    signal?: AbortSignal,
+  ): Promise<{ readonly seq: number; readonly bytes: Uint8Array }> {
     const { mirror } = this.#parts;
     if (this.#reads >= WAITING_READS_MAX)
       throw new NarsesError("OVERLOADED", `${WAITING_READS_MAX} reads already wait for the mirror; try again later`);
     this.#reads++;
     try {
-      await this.#sync();
+      await this.#sync(signal);
       return await this.#turns.run(() => {
         this.#answerer.admit(asker);
         return { seq: mirror.seq, bytes: this.#answerer.answer(question, asker) };
-      });
+      }, signal);
     } finally {
       this.#reads--;
     }
   }
 
-  readonly stream: LiveStream = async (request, send, signal) => {
-    const { length } = request.questions;
-    if (this.#questions + length > LIVE_QUESTIONS_MAX)
-      throw new NarsesError(
-        "OVERLOADED",
-        `a mirror has room for ${LIVE_QUESTIONS_MAX} live questions; try again later`,
-      );
-    this.#questions += length;
+  readonly stream: LiveStream = async (request, send, signal, nextChange) => {
+    let held = 0;
+    const hold = (more: number): void => {
+      if (this.#questions + more > LIVE_QUESTIONS_MAX) {
+        const problem = `a mirror has room for ${LIVE_QUESTIONS_MAX} live questions`;
+        throw new NarsesError("OVERLOADED", `${problem}; try again later`);
+      }
+      this.#questions += more;
+      held += more;
+    };
+    hold(request.questions.length);
     try {
       await this.#sync(signal);
       signal.throwIfAborted();
-      return await this.#add(request, send, signal);
+      const { reader, failure } = this.#add(request, send, signal);
+      if (nextChange !== undefined) this.#applyChanges(reader, nextChange, hold).catch(reader.fail);
+      return await failure;
     } finally {
-      // A reader that has left may still have a turn in the queue, so it counts until that turn has passed.
-      void this.#turns.run(() => {
-        this.#questions -= length;
-      });
+      hold(-held);
     }
   };
 
@@ -132,7 +144,10 @@ export class Readers {
     await mirror.sync(options);
   }
 
-  readonly #add: LiveStream = (request, send, signal) => {
+  #add(...[request, send, signal]: Parameters<LiveStream>): {
+    readonly reader: Reader;
+    readonly failure: Promise<never>;
+  } {
     const abort = (): void => reader.fail(signal.reason);
     const wake = (): void => this.#wake(reader);
     const feed = new Feed(request, {
@@ -141,23 +156,40 @@ export class Readers {
       timers: this.#parts.timers,
       wake,
     });
-    let reader: Reader;
-    return new Promise<never>((_, reject) => {
-      const fail = (error: unknown): void => {
-        this.#readers.delete(reader);
-        reject(error);
-      };
-      reader = { feed, send, fail, isServed: false, isWoken: false };
-      this.#readers.add(reader);
-      signal.addEventListener("abort", abort);
-      wake();
-      if (!this.#isChecking) void this.#check();
-    }).finally(() => {
+    const leaving = new AbortController();
+    let reject: (error: unknown) => void;
+    const failure = new Promise<never>((_, given) => (reject = given));
+    const fail = (error: unknown): void => {
+      if (!this.#readers.delete(reader)) return;
+      leaving.abort(error);
       signal.removeEventListener("abort", abort);
       feed.close();
       if (this.#readers.size === 0) this.#emptied.notify();
-    });
-  };
+      reject(error);
+    };
+    const reader: Reader = { feed, send, fail, signal: leaving.signal, isServed: false, isWoken: false };
+    this.#readers.add(reader);
+    signal.addEventListener("abort", abort);
+    wake();
+    if (!this.#isChecking) void this.#check();
+    return { reader, failure };
+  }
+
+  async #applyChanges(
+    reader: Reader,
+    nextChange: () => Promise<LiveChange>,
+    hold: (more: number) => void,
+  ): Promise<void> {
+    for (;;) {
+      const change = await nextChange();
+      reader.signal.throwIfAborted();
+      hold(change.added.size - change.removed.length);
+      if (change.added.size > 0) await this.#sync(reader.signal);
+      reader.signal.throwIfAborted();
+      reader.feed.change(change);
+      this.#wake(reader);
+    }
+  }
 
   #wake(reader: Reader): void {
     reader.isWoken = true;
@@ -165,13 +197,14 @@ export class Readers {
   }
 
   async #serve(reader: Reader): Promise<void> {
+    const { mirror, epochs } = this.#parts;
     reader.isServed = true;
     while (reader.isWoken) {
       const update = await this.#turns.run(() => {
         reader.isWoken = false;
-        const answers = this.#readers.has(reader) ? reader.feed.take() : undefined;
-        return answers && { seq: this.#parts.mirror.seq, answers };
-      });
+        const answers = reader.feed.take();
+        return answers && { seq: mirror.seq, version: epochs.at(mirror.seq).cluster.appVersion ?? 1, answers };
+      }, reader.signal);
       if (update !== undefined && this.#readers.has(reader)) await reader.send(update);
     }
     reader.isServed = false;

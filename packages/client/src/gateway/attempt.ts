@@ -1,0 +1,89 @@
+/**
+ * The one rule for outages. Every call and every stream is a series of attempts, each at one gateway. An attempt fails
+ * with NOT_CONNECTED if it meets silence, a cut, or anything that a proxy may have invented. The client then moves to
+ * the next gateway. Only a refusal that has the gateway's own form is final.
+ */
+import { NarsesError } from "@narses/core";
+import { untilAborted } from "../support/abort.ts";
+import { deadline, type Deadline } from "../support/deadline.ts";
+import { systemTimers } from "../support/timers.ts";
+import type { Gateways } from "./gateways.ts";
+
+/** A gateway writes to each stream at least this often. */
+export const ALIVE_MS = 5_000;
+/** Two signs of life are missing after this time. It leaves three seconds of the fifteen that the manual promises. */
+export const SILENCE_MS = 12_000;
+
+/** Returns whether the same request may succeed later. */
+export const isTransient = (error: unknown): boolean => error instanceof NarsesError && error.code === "NOT_CONNECTED";
+
+export const isTimeout = (error: unknown): boolean => (error as Error | undefined)?.name === "TimeoutError";
+
+export class Attempt {
+  readonly url: string;
+  readonly token: string | undefined;
+  readonly #gateways: Gateways;
+  readonly #ending = new AbortController();
+  readonly #deadline: Deadline;
+  hasMetSilence = false;
+
+  constructor(gateways: Gateways, signal: AbortSignal) {
+    this.url = gateways.url;
+    this.token = gateways.token;
+    this.#gateways = gateways;
+    this.#deadline = deadline(Infinity, [signal, this.#ending.signal]);
+  }
+
+  /** Is aborted when the attempt ends, for whatever reason. */
+  get signal(): AbortSignal {
+    return this.#deadline.signal;
+  }
+
+  addressOf(path: string): string {
+    return this.url.replace(/\/$/, "") + path;
+  }
+
+  /** Moves on to the next gateway, and returns the error to throw. */
+  lost(problem: string, data: object = {}, cause?: unknown): NarsesError {
+    this.#gateways.leave(this.url);
+    return new NarsesError(
+      "NOT_CONNECTED",
+      `the gateway at ${this.url} ${problem}`,
+      { url: this.url, ...data },
+      { cause },
+    );
+  }
+
+  /** Waits for the gateway's next sign of life. The time in which the caller does not wait is no silence. */
+  async hear<T>(sign: Promise<T>, patienceMs: number): Promise<T> {
+    const timer = systemTimers.set(patienceMs, () => {
+      this.hasMetSilence = true;
+      this.end(this.lost(`has been silent for ${Math.round(patienceMs)} ms`));
+    });
+    try {
+      return await untilAborted(sign, this.signal);
+    } catch (error) {
+      if (isTimeout(this.signal.reason)) this.#gateways.leave(this.url);
+      this.signal.throwIfAborted();
+      throw error;
+    } finally {
+      systemTimers.clear(timer);
+    }
+  }
+
+  /** Returns the error for a status other than 200, and its body if that was JSON. */
+  refused(path: string, status: number, body: unknown): NarsesError {
+    const { code, message } = (body as { error?: { code?: unknown; message?: unknown } } | undefined)?.error ?? {};
+    const isOwn = typeof code === "string" && /^[A-Z][A-Z\d_]*$/.test(code) && typeof message === "string";
+    const answered = `answered ${path} with ${status}`;
+    if (!isOwn) return this.lost(`${answered}, which a proxy may have sent; check the address`, { status });
+    if (status > 500 || status === 429) return this.lost(`${answered}: ${message}`, { status, code });
+    const text = `the gateway at ${this.url} ${answered}: ${message}`;
+    return new NarsesError(code === "POSITION_INVALID" ? code : "CALL_FAILED", text, { status, code });
+  }
+
+  /** Closes whatever the attempt holds. */
+  end(reason?: unknown): void {
+    this.#ending.abort(reason);
+  }
+}

@@ -1,0 +1,31 @@
+/** A gateway that has not answered a call for this long is left, unless the call's deadline demands less. */
+const CALL_PATIENCE_MS = 10_000;
+const CALL_PATIENCE_MS_MIN = 2_000;
+
+/** The gateways of a client. It uses one until that fails, and then the next. */
+export class Gateways {
+  readonly token: string | undefined;
+  readonly urls: readonly string[];
+  #current = 0;
+
+  constructor(url: string | readonly string[], token: string | undefined) {
+    this.urls = [...new Set([url].flat())];
+    this.token = token;
+    if (this.urls.length === 0) throw new TypeError("connectGateway: `url` must name at least one gateway");
+  }
+
+  get url(): string {
+    return this.urls[this.#current] as string;
+  }
+
+  /** Requests that fail together move on by only one gateway. */
+  leave(url: string): void {
+    if (url === this.url) this.#current = (this.#current + 1) % this.urls.length;
+  }
+
+  /** Returns how long one gateway may stay silent, so that a call reaches each of them well within its deadline. */
+  patienceFor(timeoutMs: number): number {
+    const shareMs = this.urls.length === 1 ? Infinity : timeoutMs / (this.urls.length + 1);
+    return Math.min(CALL_PATIENCE_MS, Math.max(CALL_PATIENCE_MS_MIN, shareMs));
+  }
+}

@@ -1,0 +1,59 @@
+/** Checks the changes that a page makes to its live questions, and merges those that the mirror has not taken yet. */
+import { LIVE_STREAM_QUESTIONS_MAX, type LiveChange, type LiveRequest } from "@narses/client/internal";
+import { bytesEqual } from "@narses/core";
+import { invalidRequest } from "./http-error.ts";
+import { liveBodyOf, verifiedRequest } from "./live-request.ts";
+
+/** The most bytes of all live questions of one page or stream. A change beyond it ends the stream. */
+const LIVE_STREAM_QUESTION_BYTES_MAX: number = 1 << 20;
+
+export class LiveChanges {
+  readonly #publicKey: Uint8Array;
+  readonly #clusterId: string;
+  /** The size of each question that the page has, by its index. */
+  readonly #sizes: Map<number, number>;
+  #nextIndex: number;
+  #added = new Map<number, Uint8Array>();
+  #removed: number[] = [];
+  #wake = (): void => undefined;
+
+  constructor({ publicKey, questions }: LiveRequest, clusterId: string) {
+    this.#publicKey = publicKey;
+    this.#clusterId = clusterId;
+    this.#sizes = new Map(questions.map(({ length }, index) => [index, length]));
+    this.#nextIndex = questions.length;
+  }
+
+  get count(): number {
+    return this.#sizes.size;
+  }
+
+  /** @throws HttpError if the change is malformed, is signed by another key, or exceeds a limit. */
+  add({ body, removed }: { readonly body?: unknown; readonly removed?: unknown }): void {
+    if (!Array.isArray(removed)) throw invalidRequest("removed must be a list of indexes", "removed");
+    const request = body === undefined ? undefined : verifiedRequest(liveBodyOf(body), this.#clusterId);
+    if (request !== undefined && !bytesEqual(request.publicKey, this.#publicKey))
+      throw invalidRequest("all questions of a stream must be signed with one key", "signed");
+    for (const index of removed as readonly number[]) {
+      if (!this.#sizes.delete(index)) throw invalidRequest("removed names a question that the stream lacks", "removed");
+      if (!this.#added.delete(index)) this.#removed.push(index);
+    }
+    for (const question of request?.questions ?? []) {
+      this.#sizes.set(this.#nextIndex, question.length);
+      this.#added.set(this.#nextIndex++, question);
+    }
+    const bytes = [...this.#sizes.values()].reduce((sum, size) => sum + size, 0);
+    if (this.count > LIVE_STREAM_QUESTIONS_MAX || bytes > LIVE_STREAM_QUESTION_BYTES_MAX) {
+      const limits = `${LIVE_STREAM_QUESTIONS_MAX} questions, of ${LIVE_STREAM_QUESTION_BYTES_MAX} bytes together`;
+      throw invalidRequest(`a stream may have ${limits}`, "questions");
+    }
+    this.#wake();
+  }
+
+  async next(): Promise<LiveChange> {
+    while (this.#added.size + this.#removed.length === 0) await new Promise<void>((wake) => (this.#wake = wake));
+    const change = { added: this.#added, removed: this.#removed };
+    [this.#added, this.#removed] = [new Map(), []];
+    return change;
+  }
+}

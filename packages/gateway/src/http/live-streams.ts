@@ -1,0 +1,142 @@
+/** Serves the streams of live answers, for `POST /query/live` and for the WebSocket. */
+import { setImmediate as nextTurn } from "node:timers/promises";
+import {
+  ALIVE_MS,
+  answerHashOf,
+  LIVE_QUESTIONS_MAX,
+  outcomeOf,
+  type LiveChange,
+  type LiveRequest,
+  type LiveUpdate,
+} from "@narses/client/internal";
+import { toHex } from "@narses/core";
+import { failureOf, refusalOf } from "@narses/core/internal";
+import { toJson } from "./exact-json.ts";
+import { FairShare, type Caller } from "./fair-share.ts";
+import { ORDERED_COST, tokenOf, type Asked, type Guard } from "./guard.ts";
+import { answerTo, HttpError } from "./http-error.ts";
+import { LiveChanges } from "./live-changes.ts";
+import { encodedQuestion, heldIn, liveBodyOf, verifiedRequest } from "./live-request.ts";
+import type { GatewayMirror, GatewayOptions } from "./options.ts";
+import { ALIVE, type Outlet } from "./outlet.ts";
+import { awaitQuorum } from "./quorum.ts";
+
+/** The most streams of live answers of a gateway. A further one gets the status 503, unless another caller has more. */
+export const GATEWAY_LIVE_STREAMS_MAX = 300;
+
+interface Parts extends GatewayOptions {
+  readonly guard: Guard;
+  readonly mirror: GatewayMirror;
+}
+
+/** Gives the changes of a stream's questions to `listener`, which throws if one is wrong. */
+export type ChangeSource = (
+  listener: (change: { readonly body?: unknown; readonly removed?: unknown }) => void,
+) => void;
+
+/** A client that signs gets the encoded results, in which bytes are still bytes. */
+function eventOf({ seq, version, answers }: LiveUpdate, { isForwarded }: LiveRequest): string {
+  const documents = answers.map(({ index, bytes }) => {
+    if (isForwarded) return { index, encoded: Buffer.from(bytes).toString("base64") };
+    const { result, error } = outcomeOf(bytes, seq);
+    return { index, result, error: refusalOf(error) };
+  });
+  return `data: ${toJson({ seq, version, answers: documents })}\n\n`;
+}
+
+const withoutHeld = (update: LiveUpdate, held: readonly unknown[]): LiveUpdate => ({
+  ...update,
+  answers: update.answers.filter(({ index, bytes }) => !held[index] || held[index] !== answerHashOf(bytes)),
+});
+
+export class LiveStreams {
+  readonly #parts: Parts;
+  readonly #streams = new FairShare(GATEWAY_LIVE_STREAMS_MAX);
+  readonly #questions = new FairShare(LIVE_QUESTIONS_MAX);
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Throws only before its first write. */
+  async serve(asked: Asked, readBody: () => Promise<unknown>, outlet: Outlet, source?: ChangeSource): Promise<void> {
+    const { guard, connection } = this.#parts;
+    guard.allow(asked, "reader", ORDERED_COST);
+    const body = liveBodyOf(await readBody());
+    const request = await this.#requestOf(asked, body);
+    const current = await connection();
+    await awaitQuorum(current);
+    const caller = [...guard.callerOf(asked), toHex(request.publicKey)];
+    const releaseStream = this.#streams.take(caller, 1, outlet.drop);
+    if (releaseStream === undefined) {
+      const message = `the gateway has reached its limit of ${GATEWAY_LIVE_STREAMS_MAX} live streams; try again later`;
+      throw new HttpError(503, "TOO_MANY_LISTENERS", message);
+    }
+    let releaseQuestions: (() => void) | undefined;
+    try {
+      releaseQuestions = this.#takeQuestions(caller, request.questions.length, outlet);
+      const changes = new LiveChanges(request, current.epochs.clusterId);
+      source?.((change) => {
+        guard.allow(asked, "reader", change.body === undefined ? 1 : ORDERED_COST);
+        changes.add(change);
+        releaseQuestions?.();
+        releaseQuestions = this.#takeQuestions(caller, changes.count, outlet);
+      });
+      await this.#send(request, heldIn(body), outlet, source && (() => changes.next()));
+    } finally {
+      releaseStream();
+      releaseQuestions?.();
+    }
+  }
+
+  #takeQuestions(caller: Caller, count: number, { drop }: Outlet): () => void {
+    const release = this.#questions.take(caller, count, drop);
+    if (release !== undefined) return release;
+    throw new HttpError(
+      503,
+      "OVERLOADED",
+      `a gateway has room for ${LIVE_QUESTIONS_MAX} live questions; try again later`,
+    );
+  }
+
+  /** A request needs the role that the same question needs when it is ordered, at `/forward` or at `/query`. */
+  async #requestOf(asked: Asked, body: ReturnType<typeof liveBodyOf>): Promise<LiveRequest> {
+    const { guard, mirror, connection } = this.#parts;
+    if (body.signed !== undefined) {
+      guard.allow(asked, "writer", 0);
+      return verifiedRequest(body, (await connection()).epochs.clusterId);
+    }
+    const publicKey = await mirror.callerOf(tokenOf(asked.req.raw));
+    if (publicKey !== undefined)
+      return { questions: body.questions.map(encodedQuestion), publicKey, isForwarded: false };
+    throw new HttpError(
+      403,
+      "ACCESS_DENIED",
+      "this gateway has --forward-only, so sign the questions with connectGateway",
+    );
+  }
+
+  async #send(
+    request: LiveRequest,
+    held: readonly unknown[],
+    outlet: Outlet,
+    nextChange: (() => Promise<LiveChange>) | undefined,
+  ): Promise<void> {
+    const { mirror, note } = this.#parts;
+    let alive: NodeJS.Timeout | undefined;
+    const send = (update: LiveUpdate): Promise<void> => {
+      const news = alive === undefined ? withoutHeld(update, held) : update;
+      alive ??= setInterval(() => void outlet.write(ALIVE), ALIVE_MS);
+      return outlet.write(eventOf(news, request));
+    };
+    // A displaced stream gives its questions back to the mirror before the next turn of the event loop.
+    await nextTurn();
+    const thrown = await mirror.stream(request, send, outlet.signal, nextChange).catch((error: unknown) => error);
+    clearInterval(alive);
+    const { code, message } = failureOf(thrown);
+    if (alive === undefined) throw code === "ACCESS_DENIED" ? new HttpError(403, code, message) : thrown;
+    if (outlet.signal.aborted) return;
+    const { error } = await answerTo(thrown, { refusalStatus: {}, note });
+    await outlet.write(`event: failure\ndata: ${toJson(error)}\n\n`);
+  }
+}

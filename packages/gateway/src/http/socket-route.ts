@@ -1,0 +1,157 @@
+/**
+ * Serves the gateway's WebSocket, which carries the streams of `/query/live` and `/events`. Each of them passes the
+ * same checks as its HTTP request would. The manual's page "The gateway's WebSocket" describes the messages.
+ */
+import { STATUS_CODES, type IncomingMessage } from "node:http";
+import type { Duplex } from "node:stream";
+import { SOCKET_STREAMS_MAX } from "@narses/client/internal";
+import { WebSocketServer, type WebSocket } from "ws";
+import type { EventStreams } from "./event-streams.ts";
+import { parseExactJson, toJson } from "./exact-json.ts";
+import { checkSender, type Asked, type Guard } from "./guard.ts";
+import { answerTo, HttpError, invalidRequest } from "./http-error.ts";
+import type { LiveStreams } from "./live-streams.ts";
+import type { GatewayOptions } from "./options.ts";
+import { SocketOutlet } from "./socket-outlet.ts";
+
+/** A gateway closes a WebSocket on which no stream has begun for this long. */
+const SOCKET_IDLE_MS_MAX = 30_000;
+/** The room in a message for what stands around the body of a request. */
+const ENVELOPE_BYTES = 16 << 10;
+/** The streams wait for their consumer. Only the answers to pings or refusals that it never reads can pile up so far. */
+const UNSENT_BYTES = 1 << 20;
+
+export interface SocketParts {
+  readonly options: GatewayOptions;
+  readonly guard: Guard;
+  readonly events: EventStreams;
+  readonly live: LiveStreams | undefined;
+  readonly bodyBytesMax: number;
+}
+
+interface Message {
+  readonly type: unknown;
+  readonly id: number;
+  readonly path?: unknown;
+  readonly token?: unknown;
+  readonly body?: unknown;
+  readonly removed?: unknown;
+}
+
+function messageOf(text: string): Message {
+  const message = parseExactJson(text) as Message;
+  if (Number.isInteger(message.id) && message.id >= 0 && message.id < 2 ** 32) return message;
+  throw new RangeError("a message needs the id of its stream");
+}
+
+const requestOf = (path: string, headers: Headers): Request => new Request(`http://gateway${path}`, { headers });
+
+function headersOf({ headers }: IncomingMessage): Headers {
+  return new Headers(Object.entries(headers).map(([name, value]) => [name, String(value)]));
+}
+
+/** One WebSocket. It is closed at the first message that breaks the protocol. */
+class Session {
+  readonly #socket: WebSocket;
+  readonly #incoming: IncomingMessage;
+  readonly #parts: SocketParts;
+  readonly #outlets = new Map<number, SocketOutlet>();
+  readonly #idle: NodeJS.Timeout;
+
+  constructor(socket: WebSocket, incoming: IncomingMessage, parts: SocketParts) {
+    this.#socket = socket;
+    this.#incoming = incoming;
+    this.#parts = parts;
+    // Every stream that has begun writes more often than this.
+    this.#idle = setTimeout(() => socket.terminate(), SOCKET_IDLE_MS_MAX).unref();
+    socket.on("message", (data: Buffer) => this.#receive(data));
+    socket.on("ping", () => socket.bufferedAmount > UNSENT_BYTES && socket.terminate());
+    // After a malformed frame, `ws` would wait for the peer to close too.
+    socket.on("error", () => socket.terminate());
+    socket.on("close", () => {
+      clearTimeout(this.#idle);
+      for (const outlet of this.#outlets.values()) outlet.drop();
+    });
+    socket.send("{}");
+  }
+
+  #receive(data: Buffer): void {
+    try {
+      const message = messageOf(data.toString());
+      const outlet = this.#outlets.get(message.id);
+      // A message may cross the end of its stream.
+      if (message.type === "read") outlet?.onRead();
+      else if (message.type === "end") outlet?.drop();
+      else if (message.type === "change") outlet?.onChange(message);
+      else if (message.type === "open" && outlet === undefined) void this.#open(message);
+      else throw new RangeError("the message has an unknown type, or opens a stream twice");
+      if (this.#socket.bufferedAmount > UNSENT_BYTES) throw new RangeError("the peer does not read");
+    } catch {
+      this.#socket.terminate();
+    }
+  }
+
+  async #open(message: Message): Promise<void> {
+    const { id } = message;
+    const outlet = new SocketOutlet(this.#socket, id, () => this.#idle.refresh());
+    this.#outlets.set(id, outlet);
+    let ending = {};
+    try {
+      // A stream that its consumer has ended counts until it has wound up, so a correct client gets room for that.
+      if (this.#outlets.size > 2 * SOCKET_STREAMS_MAX)
+        throw new HttpError(503, "TOO_MANY_LISTENERS", `a WebSocket carries at most ${SOCKET_STREAMS_MAX} streams`);
+      await this.#serve(message, outlet);
+    } catch (error) {
+      ending = await answerTo(error, { refusalStatus: {}, note: this.#parts.options.note });
+    }
+    outlet.drop();
+    this.#outlets.delete(id);
+    this.#socket.send(toJson({ id, ...ending }));
+  }
+
+  async #serve({ path, token, body }: Message, outlet: SocketOutlet): Promise<void> {
+    const { options, guard, events, live } = this.#parts;
+    if (typeof path !== "string" || !/^\/[\x21-\x7e]*$/.test(path))
+      throw invalidRequest("path must be that of a stream, such as /events?from=1", "path");
+    const headers = headersOf(this.#incoming);
+    if (typeof token === "string" && /^[\x21-\xff]+$/.test(token)) headers.set("authorization", `Bearer ${token}`);
+    const asked: Asked = { req: { raw: requestOf(path, headers) }, env: { incoming: this.#incoming } };
+    const { pathname } = new URL(asked.req.raw.url);
+    if (pathname === "/query/live" && live !== undefined)
+      return live.serve(asked, () => Promise.resolve(body), outlet, outlet.changes);
+    if (pathname !== "/events") throw new HttpError(404, "NOT_FOUND", `there is no stream ${pathname.slice(0, 200)}`);
+    guard.allowEvents(asked);
+    return events.stream(asked, await options.connection(), outlet);
+  }
+}
+
+async function refuse(socket: Duplex, thrown: unknown, { note }: GatewayOptions): Promise<void> {
+  const { status, error } = await answerTo(thrown, { refusalStatus: {}, note });
+  const body = toJson({ error });
+  const head = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nconnection: close\r\ncontent-type: application/json`;
+  socket.end(`${head}\r\ncontent-length: ${Buffer.byteLength(body)}\r\n\r\n${body}`, () => socket.destroy());
+}
+
+export type Upgrade = (incoming: IncomingMessage, socket: Duplex, head: Buffer) => void;
+
+export function createUpgrade(parts: SocketParts): Upgrade {
+  const maxPayload = parts.bodyBytesMax + ENVELOPE_BYTES;
+  // One message is handled in each turn of the event loop, so that a flood of them starves nobody.
+  const server = new WebSocketServer({
+    noServer: true,
+    clientTracking: false,
+    allowSynchronousEvents: false,
+    maxPayload,
+  });
+  return (incoming, socket, head) => {
+    try {
+      // A browser opens a WebSocket for a page of any origin, so only this check keeps foreign pages out.
+      const asked = { req: { raw: requestOf(incoming.url ?? "", headersOf(incoming)) }, env: { incoming } };
+      checkSender(asked.req.raw, parts.options);
+      parts.guard.admit(asked, 1);
+    } catch (error) {
+      return void refuse(socket, error, parts.options);
+    }
+    server.handleUpgrade(incoming, socket, head, (opened) => new Session(opened, incoming, parts));
+  };
+}
