@@ -20,6 +20,9 @@ export class Refused extends Error {
   }
 }
 
+/** The feed sends something every five seconds. One that is silent for this long has lost its connection. */
+const SILENCE_MS = 12_000;
+
 const TOKEN = "narses.token";
 /** The access token for gateways that require one. It is kept until the tab is closed. */
 export const token: Signal<string> = signal(sessionStorage.getItem(TOKEN) ?? "");
@@ -75,7 +78,8 @@ export async function* events(abort: AbortSignal): AsyncGenerator<{ readonly eve
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   let text = "";
   for (;;) {
-    const { done, value } = await reader.read();
+    const silence = setTimeout(() => void reader.cancel().catch(() => undefined), SILENCE_MS);
+    const { done, value } = await reader.read().finally(() => clearTimeout(silence));
     if (done) return;
     text += value;
     for (let end = text.indexOf("\n\n"); end >= 0; end = text.indexOf("\n\n")) {

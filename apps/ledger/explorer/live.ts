@@ -137,12 +137,18 @@ async function keepUp({ epoch }: ClusterView): Promise<void> {
     judgeCluster(JSON.stringify(await get("cluster-file")));
 }
 
-/** Follows the feed while the page is open. Nothing is shown until the cluster file has been checked. */
+/**
+ * Follows the feed while the page is shown. Nothing is shown until the cluster file has been checked. A hidden tab gives
+ * up its connection, because all tabs share six of them.
+ */
 export async function follow(): Promise<never> {
   for (;;) {
+    while (document.hidden)
+      await new Promise((shown) => document.addEventListener("visibilitychange", shown, { once: true }));
     const abort = new AbortController();
+    document.addEventListener("visibilitychange", () => abort.abort(), { signal: abort.signal });
     try {
-      judgeCluster(JSON.stringify(await get("cluster-file")));
+      judgeCluster(JSON.stringify(await get("cluster-file", abort.signal)));
       if (impostor.value === undefined) {
         for await (const { event, data } of events(abort.signal)) {
           lost.value = undefined;
@@ -152,6 +158,7 @@ export async function follow(): Promise<never> {
         lost.value = "the gateway has ended the feed";
       }
     } catch (error) {
+      if (abort.signal.aborted) continue;
       lost.value = error instanceof Refused ? error.message : "the connection to the gateway was lost";
     } finally {
       abort.abort();

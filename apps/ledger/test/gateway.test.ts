@@ -23,7 +23,7 @@ import * as z from "zod";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { AccountAnswer } from "../src/state-machine/questions.ts";
 import type { ApiError, ClusterView, Movements, Outcome, Proven } from "../src/gateway/api.ts";
-import { LISTENERS_MAX } from "../src/gateway/feed.ts";
+import { Feed, LISTENERS_MAX } from "../src/gateway/feed.ts";
 import { BODY_BYTES_MAX } from "../src/gateway/routes.ts";
 import { RunningBank } from "./running-bank.ts";
 import { until } from "../../../test/support/wait.ts";
@@ -337,6 +337,20 @@ test("HEAD requests and closed connections keep no place in the feed", async () 
   const listeners = await Promise.all([listen(), listen(), listen()]);
   stop.abort();
   expect(listeners.map(({ status }) => status)).toEqual([200, 200, 200]);
+});
+
+test("an address that fills the feed makes room for another one", () => {
+  const feed = new Feed();
+  const dropped: string[] = [];
+  const stream = { onAbort() {}, write: () => new Promise(() => undefined) } as never;
+  const listen = (address: string): void => {
+    feed.makeRoomFor(address);
+    void feed.serve(stream, {}, { address, drop: () => dropped.push(address) });
+  };
+  for (let i = 0; i < LISTENERS_MAX; i++) listen("greedy");
+  listen("other");
+  expect(() => listen("greedy")).toThrow(expect.objectContaining({ code: "TOO_MANY_LISTENERS" }));
+  expect(dropped).toEqual(["greedy"]);
 });
 
 test("tokens are enforced by role, and without tokens the gateway listens only on loopback", async () => {

@@ -5,18 +5,20 @@
 import type { SSEStreamingApi } from "hono/streaming";
 import { HttpError } from "narses/cli";
 
-/** The maximum number of concurrent listeners. Further listeners are refused. */
+/** The maximum number of concurrent listeners. A further one is refused, unless another address has more. */
 export const LISTENERS_MAX = 100;
 /** The pause between two rounds of events to one listener. */
 const PACE_MS = 200;
-/** The keep-alive interval of an idle feed. Proxies close silent connections. */
-const ALIVE_MS = 15_000;
+/** The keep-alive interval of an idle feed. Proxies close silent connections, and the explorer gives them up. */
+const ALIVE_MS = 5_000;
 
 /** Produces the data of an event for one listener, or undefined if there is nothing new for that listener. */
 export type EventProducer = () => unknown;
 
 interface Listener {
+  readonly address: string;
   readonly news: Set<string>;
+  readonly drop: () => void;
   wake: () => void;
 }
 
@@ -36,19 +38,31 @@ export class Feed {
     }
   }
 
-  /** @throws HttpError when there are too many listeners. */
-  requireCapacity(): void {
-    if (this.#listeners.size >= LISTENERS_MAX)
-      throw new HttpError(
-        503,
-        "TOO_MANY_LISTENERS",
-        `the feed has reached its limit of ${LISTENERS_MAX} listeners; try again later`,
-      );
+  /**
+   * If the feed is full, the address with the most listeners loses its newest, so that it cannot keep the others out.
+   * @throws HttpError if this address has its share already.
+   */
+  makeRoomFor(address: string): void {
+    if (this.#listeners.size < LISTENERS_MAX) return;
+    const from = (wanted: string): readonly Listener[] =>
+      [...this.#listeners].filter((each) => each.address === wanted);
+    const most = [...this.#listeners].map((each) => from(each.address)).reduce((a, b) => (b.length > a.length ? b : a));
+    const newest = most.at(-1);
+    if (newest === undefined || most.length < from(address).length + 2) {
+      const message = `the feed has reached its limit of ${LISTENERS_MAX} listeners; try again later`;
+      throw new HttpError(503, "TOO_MANY_LISTENERS", message);
+    }
+    this.#listeners.delete(newest);
+    newest.drop();
   }
 
   /** Sends every event once and then sends updates, until the listener disconnects or the feed is closed. */
-  async serve(stream: SSEStreamingApi, producers: Readonly<Record<string, EventProducer>>): Promise<void> {
-    const listener: Listener = { news: new Set(Object.keys(producers)), wake: () => undefined };
+  async serve(
+    stream: SSEStreamingApi,
+    producers: Readonly<Record<string, EventProducer>>,
+    peer: Pick<Listener, "address" | "drop">,
+  ): Promise<void> {
+    const listener: Listener = { ...peer, news: new Set(Object.keys(producers)), wake: () => undefined };
     this.#listeners.add(listener);
     stream.onAbort(() => listener.wake());
     try {

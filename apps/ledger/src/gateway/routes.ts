@@ -230,15 +230,15 @@ function fromHono(error: Error): Error {
 }
 
 function serveFeed(context: Context, source: Source): Response {
-  source.feed.requireCapacity();
-  context.header("x-accel-buffering", "no"); // Otherwise nginx holds the events back.
+  const { incoming } = context.env as HttpBindings;
+  const peer = { address: incoming.socket.remoteAddress ?? "", drop: () => void incoming.socket.destroy() };
+  source.feed.makeRoomFor(peer.address);
   // Hono answers HEAD with the handler of GET and drops the body, so a stream would never learn that nobody reads it.
   if (context.req.method === "HEAD") return context.body(null, 200, { "content-type": "text/event-stream" });
   return streamSSE(context, (stream) => {
     // The response to a pipelined request is not closed with its connection, but the request is.
-    const { incoming } = context.env as HttpBindings;
     incoming.once("close", () => incoming.socket.destroyed && stream.abort());
-    return source.feed.serve(stream, source.producers());
+    return source.feed.serve(stream, source.producers(), peer);
   });
 }
 
