@@ -7,6 +7,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { scrubPages, stageAllPages, type AuthenticatedState } from "../src/index.ts";
 import { liveTables } from "../src/level/manifest.ts";
 import { TableSet } from "../src/level/table-set.ts";
+import { openDatabase } from "../src/level/database.ts";
 import { LevelGuard } from "../src/level/guard.ts";
 import { openLevelBackend } from "../src/state/level-backend.ts";
 import { openStateOver } from "../src/state/state-store.ts";
@@ -139,10 +140,13 @@ test("the disk space of deleted keys comes back, while a held checkpoint can sti
 
 test("tables that fall due together are verified again at a bounded rate", async () => {
   const directory = temporaryDirectory();
-  const state = await open(directory);
-  await write(state, 400, 50_000);
-  await state.checkpoint(seqNum(1));
-  await state.close();
+  const database = await openDatabase(directory);
+  // Each value gets a table of its own. Without compactions, the number of tables depends on LevelDB's timing.
+  for (const key of [Uint8Array.of(1), Uint8Array.of(2), Uint8Array.of(3)]) {
+    await database.write([[key, randomBytes(7 * MIB)]]);
+    await database.compact({ gte: key, lte: key });
+  }
+  await database.close();
   // A read verifies its tables in the order of their keys.
   const tables = new TableSet(liveTables(directory)).overlapping("", "\uffff");
   const now = vi.spyOn(performance, "now").mockReturnValue(0);
