@@ -8,7 +8,7 @@ import { reservePorts } from "../../../test/support/ports.ts";
 import { createCluster, defineStateMachine, silentLogger, startReplica } from "../../replica/src/index.ts";
 
 vi.mock("@narses/storage", async (original) => {
-  const real = await original<typeof import("@narses/storage")>();
+  const real = await original<{ openStateStore: typeof openStateStore }>();
   return { ...real, openStateStore: vi.fn(real.openStateStore) };
 });
 vi.mock("@narses/storage/internal", async (original) => ({ ...(await original<object>()), freeBytesOf: vi.fn() }));
