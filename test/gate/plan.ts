@@ -89,10 +89,10 @@ export function planText({ core, selected, postponed, oldest, queue }: Plan): st
   const waiting = [...oldest, ...queue];
   return [
     ...listOf("The core has the static checks, npm test, and these checks:", core),
-    ...listOf(`The change selects ${selected.length} checks:`, selected),
+    ...listOf("The change selects these checks:", selected),
     ...listOf(`The limit of one run leaves out ${postponed.length} more that the change concerns:`, postponed),
     ...listOf(
-      `The selection leaves out ${waiting.length} checks in all. They get the remaining minutes, beginning with these:`,
+      `That leaves out ${waiting.length} checks. They get the remaining minutes, beginning with these:`,
       waiting.slice(0, QUEUE_SHOWN),
     ),
   ].join("\n");

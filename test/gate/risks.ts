@@ -258,6 +258,7 @@ const USERS: readonly Risk[] = [
       ...slow("test/limits"),
     ],
   },
+  { name: "The explorer trusts a gateway.", when: src("client", "verify/"), run: ["test/browser/lying-gateway"] },
   {
     name: "A stranger reads what only members may.",
     when: [...src("runtime", "access/"), ...src("cli", "read-access"), ...src("host", "admin/")],
