@@ -48,7 +48,7 @@ async function openList() {
   const boundary = ((await mirror.query({ type: "best" })).result as Rows).at(-1) as Rows[number];
   const { showMore } = (await import(path("more.ts"))) as { showMore: (...parts: unknown[]) => void };
   const pages: string[][] = [];
-  showMore(mirror, boundary.cursor, (page: number, rows: unknown) => (pages[page] = idsOf(rows)));
+  showMore(mirror, boundary.cursor, (page: number, { result }: { result: unknown }) => (pages[page] = idsOf(result)));
   return { mirror, scores, rate, ranking, boundary, pages };
 }
 

@@ -166,9 +166,26 @@ test("a change by another key, or beyond the limit, ends the stream", async () =
     await until(() => dataOf(id).length === 1);
     send({ type: "read", id });
     send({ type: "change", id, removed: [], ...change });
-    await endingOf(id);
+    expect(await endingOf(id)).toMatchObject({ status: 400 });
     expect(dataOf(id)).toHaveLength(1);
   }
+});
+
+test("a program that does not sign can change its questions too", async () => {
+  const { send, dataOf } = await rawSocket();
+  send({ type: "open", id: 1, path: "/query/live", body: { questions: [{ key: "first" }] }, token: TOKEN.reader });
+  await until(() => dataOf(1).length === 1);
+  send({ type: "read", id: 1 });
+  send({ type: "change", id: 1, removed: [0], body: { questions: [{ key: "second", size: 1 }] } });
+  expect(await until(() => dataOf(1)[1])).toContain('"answers":[{"index":1,"result":"x0"}]');
+});
+
+test("a question that does not fit is refused alone, and the largest that fit are answered", async () => {
+  const { watch } = await pageAt((await Proxy.before(gateway.url, { hasUpgrades: false })).url);
+  const fitting = Array.from({ length: 99 }, (_, i) => watch({ key: "absent", filler: String(i).padEnd(7_880) }));
+  await watch({ filler: "x".repeat(3_000) }).shows({ error: { code: "REQUEST_TOO_LARGE" } });
+  await fitting[98]?.shows({ result: 0 });
+  await watch({ key: "absent" }).shows({ result: 0, isStale: false });
 });
 
 test("a reader that confirms nothing gets no queue, and then only the newest answer", async () => {

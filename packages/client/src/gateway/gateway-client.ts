@@ -47,6 +47,8 @@ import type { LiveSource, LiveAnswer } from "../live/live-api.ts";
 
 /** A client of a gateway waits this long for a receipt, unless the call has a `timeoutMs`. It then fails with TIMEOUT. */
 const TIMEOUT_MS_DEFAULT = 30_000;
+/** The most bytes of all live questions of a page. In base64 they then fit a request. A further one gets REQUEST_TOO_LARGE. */
+const PAGE_QUESTION_BYTES_MAX = 783_000;
 const RETRY_MS = 500;
 /** A session that was idle for this long may be evicted, so the client takes a new one. */
 const SESSION_IDLE_MS = 60_000;
@@ -115,7 +117,7 @@ class HttpClient implements GatewayClient {
     this.epochs = epochs;
     this.#streams = new Streams(options.gateways);
     const supply = liveSupplyOf({ ...options, streams: this.#streams, closing: this.#closing.signal });
-    this.#live = new LiveAnswers(supply, systemTimers);
+    this.#live = new LiveAnswers(supply, systemTimers, PAGE_QUESTION_BYTES_MAX);
     this.#firstResults = new FirstResults(epochs, options.key.publicKey, async ({ seq, operation }) => {
       const block = this.#idOf({ seq, index: Infinity });
       return (await this.#limited((signal) => this.#fetchReceipt(`${block}?operation=${operation}`, seq, signal)))

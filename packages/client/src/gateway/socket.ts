@@ -6,7 +6,7 @@ import { onAbort } from "../support/abort.ts";
 import { SILENCE_MS, type Attempt } from "./attempt.ts";
 
 export const SOCKET_PATH = "/streams";
-/** The most streams on one WebSocket of a gateway. A client opens further ones over HTTP. */
+/** The most streams that a client opens on its WebSocket. It opens further ones over HTTP. */
 export const SOCKET_STREAMS_MAX = 8;
 const GREETING_MS = 5_000;
 /** A gateway waits for confirmations, so only a faulty one has this many pieces of one stream under way. */

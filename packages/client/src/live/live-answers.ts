@@ -69,6 +69,7 @@ function refuse(call: Listener["call"], error: Error): () => void {
 export class LiveAnswers {
   readonly #supply: Supply;
   readonly #timers: Timers;
+  readonly #bytesMax: number;
   readonly #published: Signal;
   readonly #changed: Signal;
   readonly #questions = new Map<string, Question>();
@@ -80,7 +81,9 @@ export class LiveAnswers {
   #writtenSeq = 0;
   #isLost = false;
 
-  constructor(supply: Supply, timers: Timers) {
+  /** `bytesMax` bounds the encoded questions together. One question beyond it would make the supply fail for all. */
+  constructor(supply: Supply, timers: Timers, bytesMax: number = Infinity) {
+    this.#bytesMax = bytesMax;
     this.#supply = supply;
     this.#timers = timers;
     this.#published = new Signal(timers);
@@ -102,6 +105,11 @@ export class LiveAnswers {
     if (known === undefined && this.#questions.size >= LIVE_STREAM_QUESTIONS_MAX) {
       const problem = `this client has ${LIVE_STREAM_QUESTIONS_MAX} live questions`;
       throw new NarsesError("OVERLOADED", `${problem}; end one, or let one question return a list`);
+    }
+    const bytes = [...this.#questions.values()].reduce((sum, each) => sum + each.payload.length, payload.length);
+    if (known === undefined && bytes > this.#bytesMax) {
+      const problem = `with this question, the live questions would have ${bytes} bytes, but at most ${this.#bytesMax} fit`;
+      return refuse(call, new NarsesError("REQUEST_TOO_LARGE", `${problem}; make it smaller, or end another one`));
     }
     const question: Question = known ?? { payload, listeners: new Set() };
     const listener: Listener = { call, isBusy: false };

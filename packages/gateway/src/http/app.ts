@@ -1,5 +1,6 @@
 /** Assembles the gateway's routes, and applies the checks, headers and error format that all of them share. */
 import type { HttpBindings } from "@hono/node-server";
+import { SOCKET_PATH } from "@narses/client/internal";
 import { atOnce, type ClusterConfig } from "@narses/core";
 import { Hono, type MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";
@@ -75,7 +76,11 @@ function notFound(app: Pick<Hono, "routes">, method: string, path: string): Http
   const other = app.routes.find((route) => route.path === path)?.method;
   if (other !== undefined)
     return new HttpError(405, "METHOD_WRONG", `${path} accepts only ${other}`).withHeader("allow", other);
-  return new HttpError(404, "NOT_FOUND", `there is no ${method} ${path.slice(0, 200)}; /openapi.json lists the routes`);
+  const advice =
+    path === SOCKET_PATH
+      ? "it is a WebSocket, so a proxy must pass the header Upgrade on"
+      : "/openapi.json lists the routes";
+  return new HttpError(404, "NOT_FOUND", `there is no ${method} ${path.slice(0, 200)}; ${advice}`);
 }
 
 /** Hono would close the connection during a refused upload, so `sendPage` sends such a refusal. */

@@ -2,13 +2,14 @@
 import { LIVE_STREAM_QUESTIONS_MAX, type LiveChange, type LiveRequest } from "@narses/client/internal";
 import { bytesEqual } from "@narses/core";
 import { invalidRequest } from "./http-error.ts";
-import { liveBodyOf, verifiedRequest } from "./live-request.ts";
+import { encodedQuestion, liveBodyOf, verifiedRequest } from "./live-request.ts";
 
 /** The most bytes of all live questions of one page or stream. A change beyond it ends the stream. */
 const LIVE_STREAM_QUESTION_BYTES_MAX: number = 1 << 20;
 
 export class LiveChanges {
   readonly #publicKey: Uint8Array;
+  readonly #isSigned: boolean;
   readonly #clusterId: string;
   /** The size of each question that the page has, by its index. */
   readonly #sizes: Map<number, number>;
@@ -17,7 +18,8 @@ export class LiveChanges {
   #removed: number[] = [];
   #wake = (): void => undefined;
 
-  constructor({ publicKey, questions }: LiveRequest, clusterId: string) {
+  constructor({ publicKey, questions, isForwarded }: LiveRequest, clusterId: string) {
+    this.#isSigned = isForwarded;
     this.#publicKey = publicKey;
     this.#clusterId = clusterId;
     this.#sizes = new Map(questions.map(({ length }, index) => [index, length]));
@@ -29,16 +31,14 @@ export class LiveChanges {
   }
 
   /** @throws HttpError if the change is malformed, is signed by another key, or exceeds a limit. */
-  add({ body, removed }: { readonly body?: unknown; readonly removed?: unknown }): void {
+  add({ body, removed = [] }: { readonly body?: unknown; readonly removed?: unknown }): void {
     if (!Array.isArray(removed)) throw invalidRequest("removed must be a list of indexes", "removed");
-    const request = body === undefined ? undefined : verifiedRequest(liveBodyOf(body), this.#clusterId);
-    if (request !== undefined && !bytesEqual(request.publicKey, this.#publicKey))
-      throw invalidRequest("all questions of a stream must be signed with one key", "signed");
+    const questions = body === undefined ? [] : this.#questionsIn(body);
     for (const index of removed as readonly number[]) {
       if (!this.#sizes.delete(index)) throw invalidRequest("removed names a question that the stream lacks", "removed");
       if (!this.#added.delete(index)) this.#removed.push(index);
     }
-    for (const question of request?.questions ?? []) {
+    for (const question of questions) {
       this.#sizes.set(this.#nextIndex, question.length);
       this.#added.set(this.#nextIndex++, question);
     }
@@ -48,6 +48,14 @@ export class LiveChanges {
       throw invalidRequest(`a stream may have ${limits}`, "questions");
     }
     this.#wake();
+  }
+
+  #questionsIn(given: unknown): readonly Uint8Array[] {
+    const body = liveBodyOf(given);
+    if (!this.#isSigned && body.signed === undefined) return body.questions.map(encodedQuestion);
+    const { publicKey, questions } = verifiedRequest(body, this.#clusterId);
+    if (this.#isSigned && bytesEqual(publicKey, this.#publicKey)) return questions;
+    throw invalidRequest("all questions of a stream must be signed with one key, or none of them", "signed");
   }
 
   async next(): Promise<LiveChange> {

@@ -1,6 +1,7 @@
 /** One stream of a WebSocket. A write ends when the consumer has confirmed it, because a browser queues without limit. */
 import { untilAborted } from "@narses/client/internal";
 import type { WebSocket } from "ws";
+import { invalidRequest } from "./http-error.ts";
 import type { ChangeSource } from "./live-streams.ts";
 import { consumerGone, GATEWAY_STALL_MS_MAX, type Outlet } from "./outlet.ts";
 
@@ -19,6 +20,8 @@ export class SocketOutlet implements Outlet {
   #sending: Promise<unknown> = Promise.resolve();
   #stalled: NodeJS.Timeout | undefined;
   #changeListener: ChangeListener | undefined;
+  /** Why a change has ended the stream, if one has. */
+  mistake: unknown;
 
   constructor(socket: WebSocket, id: number, onWrite: () => void) {
     this.#socket = socket;
@@ -53,12 +56,14 @@ export class SocketOutlet implements Outlet {
     this.#onWrite();
   }
 
-  /** A wrong change ends the stream. The client then opens it again, and gets the reason if it still holds. */
+  /** A wrong change ends the stream. */
   onChange(change: Parameters<ChangeListener>[0]): void {
     try {
-      if (this.#changeListener === undefined) this.drop();
-      else if (!this.signal.aborted) this.#changeListener(change);
-    } catch {
+      if (this.#changeListener === undefined)
+        throw invalidRequest("only live questions with answers can change", "type");
+      if (!this.signal.aborted) this.#changeListener(change);
+    } catch (error) {
+      this.mistake ??= error;
       this.drop();
     }
   }

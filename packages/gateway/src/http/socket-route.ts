@@ -20,6 +20,9 @@ const SOCKET_IDLE_MS_MAX = 30_000;
 const ENVELOPE_BYTES = 16 << 10;
 /** The streams wait for their consumer. Only the answers to pings or refusals that it never reads can pile up so far. */
 const UNSENT_BYTES = 1 << 20;
+const POLICY_VIOLATION = 1_008;
+/** A peer has this long to answer the close. */
+const CLOSING_MS = 1_000;
 
 export interface SocketParts {
   readonly options: GatewayOptions;
@@ -76,6 +79,7 @@ class Session {
   }
 
   #receive(data: Buffer): void {
+    if (this.#socket.readyState !== this.#socket.OPEN) return;
     try {
       const message = messageOf(data.toString());
       const outlet = this.#outlets.get(message.id);
@@ -85,9 +89,10 @@ class Session {
       else if (message.type === "change") outlet?.onChange(message);
       else if (message.type === "open" && outlet === undefined) void this.#open(message);
       else throw new RangeError("the message has an unknown type, or opens a stream twice");
-      if (this.#socket.bufferedAmount > UNSENT_BYTES) throw new RangeError("the peer does not read");
+      if (this.#socket.bufferedAmount > UNSENT_BYTES) this.#socket.terminate();
     } catch {
-      this.#socket.terminate();
+      this.#socket.close(POLICY_VIOLATION, "a message must be JSON with a known type and an id, and open an id once");
+      setTimeout(() => this.#socket.terminate(), CLOSING_MS).unref();
     }
   }
 
@@ -99,10 +104,11 @@ class Session {
     try {
       // A stream that its consumer has ended counts until it has wound up, so a correct client gets room for that.
       if (this.#outlets.size > 2 * SOCKET_STREAMS_MAX)
-        throw new HttpError(503, "TOO_MANY_LISTENERS", `a WebSocket carries at most ${SOCKET_STREAMS_MAX} streams`);
+        throw new HttpError(503, "TOO_MANY_LISTENERS", `a WebSocket carries at most ${2 * SOCKET_STREAMS_MAX} streams`);
       await this.#serve(message, outlet);
+      if (outlet.mistake !== undefined) throw outlet.mistake;
     } catch (error) {
-      ending = await answerTo(error, { refusalStatus: {}, note: this.#parts.options.note });
+      ending = await answerTo(outlet.mistake ?? error, { refusalStatus: {}, note: this.#parts.options.note });
     }
     outlet.drop();
     this.#outlets.delete(id);
