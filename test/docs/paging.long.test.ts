@@ -16,12 +16,12 @@ const PAGE_ROWS = 20;
 type Rows = readonly { readonly id: string; readonly cursor: string }[];
 const idsOf = (rows: unknown) => (rows as Rows | undefined)?.map(({ id }) => id) ?? ["no answer"];
 
-const example = (name: string): string =>
-  examplesOf(PAGE, readFileSync(root + PAGE, "utf8")).find(({ file }) => file === `posts/${name}`)?.code ?? "";
+const example = (part: string): string =>
+  examplesOf(PAGE, readFileSync(root + PAGE, "utf8")).find(({ code }) => code.includes(part))?.code ?? "";
 
 /** Stores 45 posts, and opens the example's two pages. `scores` is the test's own copy of the table. */
 async function openList() {
-  const { directory, path, load } = project({ "app.ts": example("app.ts"), "more.ts": example("more.ts") });
+  const { directory, path, load } = project({ "app.ts": example("const posts"), "more.ts": example("showMore") });
   linkZod(directory);
   const app = await load();
   const site = new Site();
