@@ -82,9 +82,10 @@ async function gate(options: Options): Promise<number> {
   if (options.isList) return 0;
 
   const commit = commitOf("HEAD")?.slice(0, 10) ?? "none";
+  // All checks of a run get one date. If a later change concerns too many of them, the shortest then come first.
+  const date = `${new Date().toISOString().slice(0, 19)}Z`;
   const names = new Set([{}, { seed: 1 }].flatMap((size) => checksOf(tree, size).map(({ name }) => name)));
   const notes = await run(plan, options, ({ check, inputs }, { hasPassed, seconds }) => {
-    const date = `${new Date().toISOString().slice(0, 19)}Z`;
     if (!hasPassed) runs.failed(check.name);
     else runs.passed({ check: check.name, size: plan.size, commit, date, seconds: Math.ceil(seconds) }, inputs);
     writeRuns(RECORD, runs, names);
