@@ -49,10 +49,7 @@ const streamOf = (attempt: Attempt, chunks: AsyncIterable<Uint8Array>, change?: 
 });
 
 async function overHttp(attempt: Attempt, path: string, body: unknown): Promise<Stream> {
-  const response = await respond(attempt, path, body, SILENCE_MS);
-  if (response.headers.get("content-type")?.startsWith("text/event-stream") === true)
-    return streamOf(attempt, chunksOf(attempt, response));
-  throw attempt.lost(`answered ${path} with a page, which a proxy may have sent`);
+  return streamOf(attempt, chunksOf(attempt, await respond(attempt, path, body, SILENCE_MS)));
 }
 
 export class Streams {
