@@ -32,14 +32,14 @@ const PNPM = `npx --yes ${manifest.packageManager} run`;
 /** The checks of one run share their compiled modules. Each run empties the folder, so nothing in it can be stale. */
 export const COMPILED = "node_modules/.cache/narses-gate";
 const SHARING = ["--experimental.fsModuleCache", `--experimental.fsModuleCachePath=${COMPILED}`] as const;
-const VITEST = ["node", "node_modules/vitest/vitest.mjs", "run", "--maxWorkers=1", ...SHARING] as const;
+const VITEST = ["node", "node_modules/vitest/vitest.mjs", "run", ...SHARING] as const;
 
 export const script = (name: string, line = name): Stage => ({ name, command: ["sh", "-c", `${PNPM} ${line}`] });
 
 export const variablesOf = ({ seed }: Options): NodeJS.ProcessEnv =>
   seed === undefined ? NO_ADDON : { ...NO_ADDON, NARSES_FUZZ_SEED: String(seed) };
 
-/** One process runs all slow files of a package, because loading the sources takes as long as such a file. */
+/** The slow files of a package share their workers, because loading the sources takes as long as such a file. */
 function slowTests(options: Options): readonly Check[] {
   const homeOf = (file: string): string => /^(?:bench|[^/]+\/[^/]+)/.exec(file)?.[0] ?? "";
   return [...new Set(slow.map(homeOf))].map((home) => {
