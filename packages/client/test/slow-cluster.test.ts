@@ -21,9 +21,22 @@ async function slowly({ cluster, timers, client }: Opened, ms: number, value = "
 describe("the backups", () => {
   it("get a copy after 30 ms, however slow the earlier answers were", async () => {
     const opened = await open();
-    await slowly(opened, 3_000);
+    for (let i = 0; i < 2; i++) await slowly(opened, 3_000);
     expect(await slowly(opened, 29)).toEqual([0]);
     expect(await slowly(opened, 30)).toEqual([0, 1, 2, 3]);
+  });
+
+  it("get one copy at once after a late answer, which proves the connection, and the next ten seconds later", async () => {
+    const opened = await open();
+    const isCopiedAtOnce = async () => (await slowly(opened, 1)).length > 1;
+    expect(await isCopiedAtOnce()).toBe(false);
+    await slowly(opened, 40);
+    expect([await isCopiedAtOnce(), await isCopiedAtOnce()]).toEqual([true, false]);
+    await slowly(opened, 40);
+    expect(await isCopiedAtOnce()).toBe(false);
+    await opened.timers.advance(9_990);
+    await slowly(opened, 40);
+    expect(await isCopiedAtOnce()).toBe(true);
   });
 
   it("get only a sample while many clients share each block, but one copy in each second", async () => {

@@ -397,7 +397,7 @@ describe("replies", () => {
     );
     const connections = bundles.map(({ client }, i) => {
       const connection = new FakeConnection(`c${i}`);
-      if (i !== 6) rig.connections.attach(connection, client, { proven: true });
+      if (i !== 6) rig.connections.attach(connection, client, "proven");
       return connection;
     });
     const batch = tools.batch(bundles);
@@ -435,7 +435,7 @@ describe("replies", () => {
     const bundles = Array.from({ length: 5 }, (_, i) => tools.bundle([apply(i)], { key: clientKey(`c${i}`) }));
     const own = bundles[3] as (typeof bundles)[number];
     const live = new FakeConnection();
-    rig.connections.attach(live, own.client, { proven: true });
+    rig.connections.attach(live, own.client, "proven");
     const batch = tools.batch(bundles);
     rig.execution.push({
       type: "execute",
@@ -464,7 +464,7 @@ describe("replies", () => {
     const rig = setUp();
     const own = tools.bundle([apply(1)], { key: clientKey("again") });
     const live = new FakeConnection();
-    rig.connections.attach(live, own.client, { proven: true });
+    rig.connections.attach(live, own.client, "proven");
     const batch = tools.batch([own]);
     let reads = 0;
     let now = view(3);
@@ -497,7 +497,7 @@ describe("replies", () => {
     const first = tools.bundle([apply(1)], { key });
     const second = tools.bundle([apply(2)], { key, ridFirst: 2, fifo: true });
     const live = new FakeConnection();
-    rig.connections.attach(live, second.client, { proven: true });
+    rig.connections.attach(live, second.client, "proven");
     const { replies } = repliesOf(rig);
     [second, first, second].forEach((bundle, i) => {
       const batch = tools.batch([bundle]);

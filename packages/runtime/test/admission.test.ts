@@ -12,7 +12,7 @@ import { blockHash } from "@narses/wire";
 import { describe, expect, test } from "vitest";
 import type { Input } from "../src/base/port.ts";
 import { createAdmission, type AdmissionControl } from "../src/intake/admission.ts";
-import { ClientConnections } from "../src/replies/client-connections.ts";
+import { ClientConnections, type Evidence } from "../src/replies/client-connections.ts";
 import { newCounters, type Counters } from "../src/telemetry/counters.ts";
 import { createExecutor, type ExecutedSlot, type Executor } from "../../execution/src/executor/executor.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";
@@ -463,47 +463,39 @@ describe("reader", () => {
 describe("connections of a client", () => {
   const client = "ab".repeat(32) as ClientId;
 
-  test("an unproven connection never displaces another connection", () => {
+  const labelsOf = (connections: ClientConnections) => connections.of(client).map(({ label }) => label);
+  function fill(connections: ClientConnections, evidence: Evidence, count = CONNECTIONS_PER_CLIENT_MAX) {
+    const all = Array.from({ length: count }, (_, i) => new FakeConnection(`${evidence} ${i}`));
+    for (const one of all) connections.attach(one, client, evidence);
+    return all;
+  }
+
+  test("a connection that only names the client never displaces another connection", () => {
     const connections = new ClientConnections();
-    const victim = new FakeConnection("victim");
-    connections.attach(victim, client, { proven: false });
-    for (let i = 0; i < 2 * CONNECTIONS_PER_CLIENT_MAX; i++)
-      connections.attach(new FakeConnection(String(i)), client, { proven: false });
-    expect(connections.of(client)).toHaveLength(CONNECTIONS_PER_CLIENT_MAX);
-    expect(connections.of(client)[0]).toBe(victim);
+    const all = fill(connections, "named", 2 * CONNECTIONS_PER_CLIENT_MAX);
+    expect(connections.of(client)).toEqual(all.slice(0, CONNECTIONS_PER_CLIENT_MAX));
   });
 
   test("the proven connection whose last new bundle is oldest is displaced first", () => {
     const connections = new ClientConnections();
-    const all = Array.from({ length: CONNECTIONS_PER_CLIENT_MAX }, (_, i) => new FakeConnection(String(i)));
-    for (const one of all) connections.attach(one, client, { proven: true });
-    connections.attach(all[0] as FakeConnection, client, { proven: true });
-    connections.attach(all[1] as FakeConnection, client, { proven: false });
-    connections.attach(new FakeConnection("next"), client, { proven: true });
-    expect(connections.of(client).map(({ label }) => label)).toEqual(["2", "3", "4", "5", "6", "7", "0", "next"]);
+    const all = fill(connections, "proven");
+    connections.attach(all[0] as FakeConnection, client, "proven");
+    connections.attach(all[1] as FakeConnection, client, "repeated");
+    connections.attach(new FakeConnection("next"), client, "proven");
+    expect(labelsOf(connections)).toEqual([...[2, 3, 4, 5, 6, 7, 0].map((i) => `proven ${i}`), "next"]);
   });
 
-  test("at the bound, unproven connections are displaced first and never displace proven ones", () => {
+  test.each([
+    ["repeated", ["named"]],
+    ["proven", ["named", "repeated"]],
+    ["named", ["repeated"]],
+  ] as const)("a connection that is %s gets and keeps its place among strangers that are %j", (evidence, others) => {
     const connections = new ClientConnections();
-    const all = Array.from({ length: CONNECTIONS_PER_CLIENT_MAX }, (_, i) => new FakeConnection(String(i)));
-    all.forEach((c, i) => connections.attach(c, client, { proven: i !== 3 }));
-    const proven = new FakeConnection("proven");
-    connections.attach(proven, client, { proven: true });
-    expect(connections.of(client).map(({ label }) => label)).toEqual(["0", "1", "2", "4", "5", "6", "7", "proven"]);
-    connections.attach(new FakeConnection("unproven"), client, { proven: false });
-    expect(connections.of(client)).toHaveLength(CONNECTIONS_PER_CLIENT_MAX);
-    expect(connections.of(client).map(({ label }) => label)).not.toContain("unproven");
-    connections.attach(new FakeConnection("another"), client, { proven: true });
-    expect(connections.of(client).map(({ label }) => label)).toEqual([
-      "1",
-      "2",
-      "4",
-      "5",
-      "6",
-      "7",
-      "proven",
-      "another",
-    ]);
+    for (const other of others) fill(connections, other, 20);
+    connections.attach(new FakeConnection("victim"), client, evidence);
+    for (const other of others) fill(connections, other, 20);
+    expect(labelsOf(connections)).toContain("victim");
+    expect(connections.of(client)).toHaveLength(1 + others.length * CONNECTIONS_PER_CLIENT_MAX);
   });
 
   test("a gateway connection serves many clients, and the oldest is forgotten at the bound", () => {
@@ -513,7 +505,7 @@ describe("connections of a client", () => {
       { length: CLIENTS_PER_CONNECTION_MAX + 1 },
       (_, i) => i.toString(16).padStart(64, "0") as ClientId,
     );
-    for (const id of ids) connections.attach(gateway, id, { proven: true });
+    for (const id of ids) connections.attach(gateway, id, "proven");
     expect(connections.of(ids[0] as ClientId)).toEqual([]);
     expect(connections.of(ids[1] as ClientId)).toEqual([gateway]);
     connections.forget(gateway);

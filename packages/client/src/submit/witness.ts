@@ -15,6 +15,12 @@ const COPIES_PER_BLOCK = 4;
 /** The primary chooses the size of a block, so a client also copies a bundle once in this many `retransmitMs`. */
 const PAUSE_FACTOR_MAX = 2;
 
+/**
+ * A client that has to copy bundles copies one at once, every this many `retransmitMs`. That copy is new to the backups,
+ * and so proves the connection. Strangers who name the client can then no longer keep its replies away.
+ */
+const PROOF_FACTOR = 20;
+
 interface Watched {
   readonly flights: ReadonlyMap<Digest, InFlight>;
   /** Sends the bundle to the backups, and returns the bytes sent. */
@@ -29,6 +35,7 @@ export class Witness {
   #current: { readonly digest: Digest; readonly timer: unknown } | undefined;
   #lastCopy = { atMs: -Infinity, bytes: 0 };
   #bundlesPerBlock = 1;
+  #provedAtMs = -Infinity;
 
   constructor(options: ResolvedOptions, watched: Watched) {
     this.#options = options;
@@ -43,6 +50,14 @@ export class Witness {
     const pauseMs = Math.max(sendingMs(this.#lastCopy.bytes), isSampled ? 0 : PAUSE_FACTOR_MAX * timeouts.retransmitMs);
     const since = (atMs: number): number => Math.max(0, timers.now() - atMs);
     const waitMs = WAIT_SHARE * timeouts.retransmitMs - since(flight.sentAtMs);
+    const isProof =
+      this.#lastCopy.atMs - this.#provedAtMs >= PROOF_FACTOR * timeouts.retransmitMs && since(flight.sentAtMs) < 1;
+    if (isProof && since(this.#lastCopy.atMs) >= sendingMs(this.#lastCopy.bytes)) {
+      this.#provedAtMs = timers.now();
+      this.#lastCopy = { atMs: timers.now(), bytes: this.#watched.copy(flight) };
+      this.#current = { digest: flight.bundle.digest, timer: undefined };
+      return;
+    }
     const delayMs = Math.min(timeouts.retransmitMaxMs, Math.max(waitMs, pauseMs - since(this.#lastCopy.atMs)));
     const timer = timers.set(Math.max(1, Math.round(delayMs)), () => {
       if (!flight.broadcast) this.#lastCopy = { atMs: timers.now(), bytes: this.#watched.copy(flight) };
@@ -62,7 +77,7 @@ export class Witness {
   }
 
   stop(): void {
-    if (this.#current !== undefined) this.#options.timers.clear(this.#current.timer);
+    if (this.#current?.timer !== undefined) this.#options.timers.clear(this.#current.timer);
     this.#current = undefined;
   }
 }

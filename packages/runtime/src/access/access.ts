@@ -111,6 +111,10 @@ export class Access {
     if (this.#identities.has(connection)) this.#triedToRead.add(connection);
   }
 
+  hasProved(connection: ClientConnection, client: ClientId): boolean {
+    return this.#identities.get(connection)?.client === client;
+  }
+
   /** Whether the connection may act as this client. Without a restriction no connection has an identity to check. */
   actsAs(connection: ClientConnection, client: ClientId): boolean {
     if (!this.isRestricted) return true;

@@ -169,7 +169,8 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
           throw new CallError("NOT_ALLOWED", "a connection may ask only about the sessions of its own key");
         }
         requireState(options);
-        connections.attach(connection, client as ClientId, { proven: false });
+        const evidence = access.hasProved(connection, client as ClientId) ? "proven" : "named";
+        connections.attach(connection, client as ClientId, evidence);
         options.sightings.named(connection, client as ClientId, access.isRestricted);
         await options.recovered?.();
         const open = session === undefined ? undefined : admission.isOpen({ client: client as ClientId, session });

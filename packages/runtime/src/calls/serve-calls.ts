@@ -158,7 +158,9 @@ class CallServer implements Control {
 
   #begin(connection: ClientConnection, call: Call, budget: Budget): void {
     const own = this.#open.get(connection) ?? new Set();
-    if (own.size >= CALLS_PER_CONNECTION_MAX || budget.open >= budget.openMax) {
+    // Nobody can submit without a session, so the calls of other connections must not keep that one out.
+    const isFull = budget.open >= budget.openMax && call.method !== "session";
+    if (own.size >= CALLS_PER_CONNECTION_MAX || isFull) {
       const message = `too many calls are unanswered: ${own.size} on this connection and ${budget.open} in total`;
       return this.#fail(connection, call, new CallError("OVERLOADED", message));
     }

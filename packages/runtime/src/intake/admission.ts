@@ -159,7 +159,7 @@ class Gate implements AdmissionControl {
     }
     if (judged.type === "refused") return judged;
     // Anybody can copy a valid bundle from a block, so a known bundle does not prove who owns the connection.
-    connections.attach(connection, bundle.client, { proven: false });
+    connections.attach(connection, bundle.client, "repeated");
     // A faulty replica could relay a reconfiguration first, which puts it at the end of the line.
     const wasRelayed = typeof pending.claims.get(bundle.digest)?.source === "number";
     return wasRelayed ? this.#orderIfUrgent(connection, bundle, judged) : judged;
@@ -178,7 +178,7 @@ class Gate implements AdmissionControl {
       connections.offence(connection); // The client could otherwise have this bundle judged again and again.
       return unlessUrgent;
     }
-    connections.attach(connection, bundle.client, { proven: true });
+    connections.attach(connection, bundle.client, "proven");
     this.admit(bundle, connection);
     const order = { type: "order", bundle: verified.bundle } as const;
     return isUrgent ? { ...order, isUrgent } : order;

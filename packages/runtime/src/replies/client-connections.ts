@@ -3,15 +3,19 @@
  * from f + 1 replicas, so every replica remembers the connections that a client has used. A client names itself to
  * every replica in the control call `session` when it connects. That is how a backup knows where to send its reply.
  *
- * A connection is proven once it has delivered a new bundle whose signature was checked at admission. Bundles are
- * public, so repeating a known bundle proves nothing. Naming a client in the control call `session` proves nothing
- * either.
- *
- * If a client has reached its limit of connections, an unproven connection is ignored. A proven connection replaces an
- * unproven one or, failing that, the proven connection whose last new bundle is oldest.
+ * Anybody can name a client, and anybody can repeat a bundle from a block. Each kind of evidence therefore has places of
+ * its own, so that connections with weaker evidence can neither displace nor keep out those with stronger evidence.
  */
 import type { ClientConnection, ClientId } from "@narses/core";
 import { CLIENT_OFFENCES_MAX, CLIENTS_PER_CONNECTION_MAX, CONNECTIONS_PER_CLIENT_MAX } from "../limits.ts";
+
+/**
+ * - "named": the connection has named the client.
+ * - "repeated": it has delivered a bundle of the client that this replica knew already.
+ * - "proven": it has delivered a new bundle with a valid signature, or has proved the client's key.
+ */
+export type Evidence = "named" | "repeated" | "proven";
+const STRENGTH: Readonly<Record<Evidence, number>> = { named: 0, repeated: 1, proven: 2 };
 
 interface State {
   readonly clients: Set<ClientId>;
@@ -20,7 +24,7 @@ interface State {
 
 export class ClientConnections {
   readonly #onOffence: (connection: ClientConnection) => void;
-  readonly #byClient = new Map<ClientId, Map<ClientConnection, { readonly proven: boolean }>>();
+  readonly #byClient = new Map<ClientId, Map<ClientConnection, Evidence>>();
   readonly #byConnection = new Map<ClientConnection, State>();
 
   constructor(onOffence: (connection: ClientConnection) => void = () => undefined) {
@@ -35,25 +39,22 @@ export class ClientConnections {
     return [...(this.#byClient.get(client)?.keys() ?? [])];
   }
 
-  attach(connection: ClientConnection, client: ClientId, { proven }: { readonly proven: boolean }): void {
-    let connections = this.#byClient.get(client);
-    if (connections?.has(connection) === true) {
-      if (!proven) return;
-      // Move the connection to the end, so that the map stays ordered by each connection's last new bundle.
-      connections.delete(connection);
-      connections.set(connection, { proven });
-      return;
+  /** If the places for this evidence are taken, the one that was used longest ago is freed. A name frees none. */
+  attach(connection: ClientConnection, client: ClientId, evidence: Evidence): void {
+    const connections = this.#byClient.get(client) ?? new Map<ClientConnection, Evidence>();
+    const before = connections.get(connection);
+    if (before !== undefined && STRENGTH[before] > STRENGTH[evidence]) return;
+    if (before !== evidence) {
+      const rivals = [...connections].filter(([, other]) => other === evidence).map(([rival]) => rival);
+      const oldest = rivals.length < CONNECTIONS_PER_CLIENT_MAX ? undefined : rivals[0];
+      if (oldest !== undefined && evidence === "named") return;
+      if (oldest !== undefined) this.#detach(oldest, client);
     }
-    if (connections !== undefined && connections.size >= CONNECTIONS_PER_CLIENT_MAX) {
-      if (!proven) return;
-      const unproven = [...connections].find(([, state]) => !state.proven)?.[0];
-      const oldest = unproven ?? [...connections.keys()][0];
-      if (oldest === undefined) return;
-      this.#detach(oldest, client);
-      connections = this.#byClient.get(client);
-    }
-    if (connections === undefined) this.#byClient.set(client, (connections = new Map()));
-    connections.set(connection, { proven });
+    // The map stays ordered by each connection's last evidence.
+    connections.delete(connection);
+    connections.set(connection, evidence);
+    if (before !== undefined) return;
+    this.#byClient.set(client, connections);
     const { clients } = this.#state(connection);
     clients.add(client);
     if (clients.size > CLIENTS_PER_CONNECTION_MAX) for (const first of clients) return this.#detach(connection, first);
