@@ -143,7 +143,7 @@ export const RULE_MUTANTS: Readonly<Record<string, ChosenMutant>> = {
   T1: ["timestamps", "ahead > timestampPrecisionMs", "false"],
   T2: [
     "pre-prepare",
-    "if (!isBeyondDepth(r, slot.seq)) «castPrepare(r, slot)»; dequeueProposed",
+    "if (mayPrepare(r, slot.seq)) «castPrepare(r, slot)»; dequeueProposed",
     "checkTime(r, batch) ?? castPrepare(r, slot)",
   ],
   T3: [

@@ -91,7 +91,7 @@ export function step(r: Replica, input: Input | HandOver): readonly Effect[] {
     takeEarly(r);
     installMissing(r);
   }
-  if (input.type === "executed" || input.type === "transferred") prepareWithinDepth(r);
+  if (input.type === "executed" || input.type === "transferred" || input.type === "tick") prepareWithinDepth(r);
   if (r.touched.length > 0) {
     checkTouchedSlots(r);
     decideReady(r);

@@ -22,6 +22,7 @@ import type { Complaint, Peer, Suspicion, ViewRequest } from "../state/types.ts"
 import { primary, type Replica, strong, weak } from "../state/state.ts";
 import { nextView } from "./successor.ts";
 import { adjustBackoff, suspicion } from "./suspicion.ts";
+import { hasTerms } from "../state/term-length.ts";
 import { mayEndTerm, rotatesIdly, whyTermIsOver } from "./term.ts";
 import { leaveView } from "../view-change/view-change.ts";
 
@@ -115,6 +116,10 @@ const rotation = (reason: string | undefined): Suspicion | undefined =>
 const resignation = (r: Replica): Suspicion | undefined =>
   hasResigned(r) ? rotation(`primary ${primary(r)} hands over`) : undefined;
 
+/** A peer that votes needs no help, whatever it dislikes. Release 0.5 complains when bundles wait for their share. */
+const isVoting = (r: Replica, peer: ReplicaId): boolean =>
+  r.tick - (r.watch.votedTicks.get(peer) ?? -Infinity) < r.config.parameters.requestTimeoutTicks;
+
 /**
  * Returns a complaint on behalf of a peer that cannot take part in this view, provided that a quorum of replicas is
  * able to form a new view.
@@ -124,6 +129,7 @@ function complaintForPeer(r: Replica): Complaint | undefined {
   for (const [id, peer] of r.peers) {
     const viewRequest = viewRequestOf(r, peer);
     if (viewRequest === undefined || viewRequest.kind === "other" || viewRequest.kind === "replace") continue;
+    if (viewRequest.kind === "primary" && hasTerms(r) && isVoting(r, id)) continue;
     const waitTicks = (rotatesIdly(r) ? IDLE_HELP_TIMEOUTS : HELP_TIMEOUTS) * r.config.parameters.requestTimeoutTicks;
     if (r.tick - viewRequest.sinceTick < waitTicks || !mayEndTerm(r)) continue;
     const withAmnesia = [...r.peers.values()].filter((other) => viewRequestOf(r, other)?.kind === "amnesia");

@@ -19,7 +19,8 @@ import type { Suspicion, Waiting, Watch } from "../state/types.ts";
 import { isHalfFull } from "../batching/heartbeat.ts";
 import { isPrimary, lacksBase, lowWatermark, primary, type Replica } from "../state/state.ts";
 import { lengthen, scaled, shorten } from "../state/synchroniser.ts";
-import { freshTerm, hasTerms, termTicks } from "./term.ts";
+import { hasTerms, termTicks } from "../state/term-length.ts";
+import { freshTerm } from "./term.ts";
 
 /** The number of empty batches, beyond two per heartbeat interval, that are tolerated as jitter. */
 const IDLE_BURST_MAX = 8;
@@ -44,6 +45,7 @@ export const freshWatch = (at: {
   idle: 0,
   rotationSeq: at.stable,
   rotationAskedTick: -Infinity,
+  votedTicks: new Map(),
   complaint: undefined,
 });
 

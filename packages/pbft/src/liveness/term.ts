@@ -1,18 +1,17 @@
 /**
  * Limits each primary's term (apps/docs/internals/pbft-liveness.md). Every term ends after a fixed time in which the
  * cluster was busy. It ends early if requests wait much longer than under the other primaries. A client can falsify that
- * comparison, so at most f of any n successive terms are cut short.
+ * comparison, so a term is cut short only while fewer than f of the last cycle were.
  *
  * A term goes by the clock, because a replica loses ticks while it executes expensive blocks.
  */
 import type { EngineStatus, View } from "@narses/core";
-import { primaryOf, TICK_MS } from "@narses/core";
+import { primaryOf, TICK_MS, view as toView } from "@narses/core";
 import type { Term } from "../state/types.ts";
 import { isPrimary, n, primary, type Replica } from "../state/state.ts";
 import { scaled } from "../state/synchroniser.ts";
+import { hasTerms, termTicks } from "../state/term-length.ts";
 
-/** A term lasts this many request timeouts, or n if that is more, because a view change costs more in a large cluster. */
-const TERM_TIMEOUTS = 10;
 /** The replicas begin a term at slightly different times, so this share of it counts as a whole one. */
 const WHOLE_SHARE = 0.9;
 /** A term is slow if its mean wait is this many times the median of the others. */
@@ -30,12 +29,6 @@ export const freshTerm = (view: View): Term => ({
   waitedMs: 0,
   logWait: 0,
 });
-
-export const hasTerms = ({ config }: Replica): boolean =>
-  config.quorums.f > 0 && config.parameters.proposalDelayTicksMax > 0;
-
-export const termTicks = (r: Replica): number =>
-  Math.max(TERM_TIMEOUTS, n(r)) * r.config.parameters.requestTimeoutTicks;
 
 const timeoutMs = (r: Replica): number => r.config.parameters.requestTimeoutTicks * TICK_MS;
 
@@ -96,11 +89,26 @@ function allowedWaitMs(r: Replica): number {
   return Math.max(SLOWER_FACTOR * usualMs, others.at(-r.config.quorums.f) ?? 0);
 }
 
+/**
+ * Counts the views of the last cycle that were skipped, or never began. A party could otherwise make a slower replica lag
+ * until it is skipped, and cut another term short as well. A primary that is down does not count, because no party can
+ * cause that.
+ */
+function missedTerms(r: Replica): number {
+  let missed = 0;
+  for (let past = Math.max(r.view - n(r) + 1, r.terms[0]?.view ?? r.view); past < r.view; past++) {
+    const isDown = r.peers.get(primaryOf(toView(past), n(r)))?.connected === false;
+    if (!isDown && !r.terms.some(({ view }) => view === past)) missed++;
+  }
+  return missed;
+}
+
 /** Returns whether the current view can end now without becoming the (f + 1)-th short one of its cycle. */
 export function mayEndTerm(r: Replica): boolean {
   const termMs = termTicks(r) * TICK_MS;
   if (r.watch.term.lateMs + r.watch.term.lengthMs >= scaled(r, termMs)) return true;
-  return lastCycle(r).filter((term) => term.lateMs + term.lengthMs < WHOLE_SHARE * termMs).length < r.config.quorums.f;
+  const short = lastCycle(r).filter((term) => term.lateMs + term.lengthMs < WHOLE_SHARE * termMs);
+  return short.length + missedTerms(r) < r.config.quorums.f;
 }
 
 /** Returns why the term is over, or undefined. A primary asks for the end of its own term too. */

@@ -18,6 +18,7 @@ import {
 } from "../state/state.ts";
 import { noteProposal } from "../batching/heartbeat.ts";
 import { checkTime, considerClock, noteAccepted, noteRefused } from "./timestamps.ts";
+import { outlastsTerm } from "../batching/last-blocks.ts";
 import { leaveView } from "../view-change/view-change.ts";
 
 /** Handles a pre-prepare from the network. It comes from the primary, or from any peer in answer to STATUS. */
@@ -220,7 +221,7 @@ export function accept(r: Replica, slot: Slot, signed: Signed<PrePrepare>, batch
   slot.early = undefined;
   slot.proposal = { view: body.view, digest: body.digest, signed, sinceTick: r.tick, prepareCast: false };
   if (batch !== undefined) addPayload(slot, batch);
-  if (hasPayload(slot, body.digest) && !isBeyondDepth(r, slot.seq)) castPrepare(r, slot);
+  if (hasPayload(slot, body.digest) && mayPrepare(r, slot.seq)) castPrepare(r, slot);
   touch(r, slot);
 }
 
@@ -228,19 +229,22 @@ export function accept(r: Replica, slot: Slot, signed: Signed<PrePrepare>, batch
 export function onPayload(r: Replica, slot: Slot, batch: Batch): void {
   addPayload(slot, batch);
   if (slot.proposal?.digest === batch.digest && slot.proposal.view === r.view && r.active) {
-    if (!isBeyondDepth(r, slot.seq)) castPrepare(r, slot);
+    if (mayPrepare(r, slot.seq)) castPrepare(r, slot);
     dequeueProposed(r, slot);
   }
   touch(r, slot);
 }
 
-/** Casts the PREPAREs that were waiting for this replica's execution. */
+const mayPrepare = (r: Replica, seq: SeqNum): boolean => !isBeyondDepth(r, seq) && !outlastsTerm(r, seq);
+
+/** Casts the PREPAREs that were waiting for this replica's execution, or for its clock. */
 export function prepareWithinDepth(r: Replica): void {
   const lastSeq = r.active ? r.executed + r.config.parameters.pipelineDepth : 0;
   for (let seq = seqNum(r.executed + 1); seq <= lastSeq; seq = seqNum(seq + 1)) {
     const slot = r.slots.get(seq);
     if (slot?.proposal?.view !== r.view || slot.proposal.prepareCast || !hasPayload(slot, slot.proposal.digest))
       continue;
+    if (outlastsTerm(r, seq)) continue;
     castPrepare(r, slot);
     touch(r, slot);
   }

@@ -31,8 +31,10 @@ export function onVotes(r: Replica, from: ReplicaId, frame: Signed<Votes>): void
     }
     const slot = slotAt(r, vote.seq);
     const outcome = addVote(vote.phase === "prepare" ? slot.prepares : slot.commits, sender, vote, { frame, index });
-    if (outcome === "added") touch(r, slot);
-    else if (outcome === "equivocation") {
+    if (outcome === "added") {
+      touch(r, slot);
+      if (vote.view === r.view) r.watch.votedTicks.set(sender, r.tick);
+    } else if (outcome === "equivocation") {
       assert(sender !== r.self, `own ${vote.phase} for view ${vote.view}, seq ${vote.seq} differs from an earlier one`);
       reject(
         r,

@@ -221,6 +221,8 @@ export interface Watch {
   rotationSeq: SeqNum;
   /** The last tick at which a peer asked for a rotation. */
   rotationAskedTick: number;
+  /** The last tick at which each replica cast a new vote in this view. */
+  readonly votedTicks: Map<ReplicaId, number>;
   /** Set while this replica asks for another view. */
   complaint: Complaint | undefined;
 }

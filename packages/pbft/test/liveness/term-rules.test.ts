@@ -1,5 +1,5 @@
 /** Tests each rule of the terms with a request timeout of 10 ticks, so that a whole term has 100 ticks. */
-import { seqNum } from "@narses/core";
+import { replicaId, seqNum } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import { sent } from "../support/changing.ts";
 import {
@@ -108,7 +108,20 @@ describe("a backup complains on behalf of a lone peer", () => {
     pass(b, 2);
     executeTo(b, 1);
     for (const cycle of upTo(8)) enter(b, 4 * cycle, [], 1);
+    pass(b, TERM_TICKS);
     expect(helpsAfter(b, 20)).toBe(hadRequest);
+  });
+
+  test.each([
+    ["but not soon after a view was skipped", true, false],
+    ["also after the view of a replica that is down was skipped", false, true],
+  ])("%s", (_when, connected, helps) => {
+    const b = backup();
+    b.step({ type: "peer", replica: replicaId(1), connected });
+    pass(b, TERM_TICKS);
+    enter(b, 2);
+    b.from(0, complaintOf(2, 2));
+    expect(only("view-left", b.tickAlone(20)).length > 0).toBe(helps);
   });
 });
 

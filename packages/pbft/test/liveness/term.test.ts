@@ -148,15 +148,19 @@ describe("a slow term ends early", () => {
   });
 });
 
-test("a backup that blames every primary shortens one term of a cycle", () => {
-  const net = cluster(({ from, message }) =>
-    from === 3 && message.type === "status" && message.status.viewChanges.length === 0 ? undefined : 1,
-  );
+test.each([
+  ["and casts no votes shortens one term of a cycle", false, ["0: 2", "1: 10", "2: 10"]],
+  ["but votes needs no help, and shortens no term", true, ["0: 10", "1: 10"]],
+])("a backup that blames every primary %s", (_what, votes, terms) => {
+  const net = cluster(({ from, message }) => {
+    const isContent = message.type === "status" && message.status.viewChanges.length === 0;
+    return from === 3 && (isContent || (message.type === "votes" && !votes)) ? undefined : 1;
+  });
   serve(net, 23, () => {
     blame(net);
     net.request(`at ${net.tick}`);
   });
-  expect(termsOf(net)).toEqual(["0: 2", "1: 10", "2: 10"]);
+  expect(termsOf(net)).toEqual(terms);
 });
 
 describe("an idle cluster", () => {
@@ -171,7 +175,7 @@ describe("an idle cluster", () => {
   test("keeps its timeouts, and changes its view ever more rarely, while a backup blames all and never leads", () => {
     const net = cluster();
     net.down.add(3);
-    serve(net, 150, () => blame(net));
+    serve(net, 170, () => blame(net));
     expect(termsOf(net).slice(8)).toEqual([expect.stringMatching(/: 6[01]$/)]);
     serve(net, 50, () => blame(net));
     net.request("late", [2]);

@@ -174,8 +174,8 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     edits: [
       edit(
         "pbft/src/normal-case/pre-prepare.ts",
-        "if (hasPayload(slot, body.digest) && !isBeyondDepth(r, slot.seq))",
-        "if (!isBeyondDepth(r, slot.seq))",
+        "if (hasPayload(slot, body.digest) && mayPrepare(r, slot.seq))",
+        "if (mayPrepare(r, slot.seq))",
       ),
     ],
   },
