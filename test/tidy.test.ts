@@ -145,6 +145,7 @@ const RUNTIME_LAYERS = [
   "replies",
   "access",
   "old-clients",
+  "shares",
   "intake",
   "loop",
   "vote-history",

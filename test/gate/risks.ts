@@ -105,10 +105,10 @@ const PROTOCOLS: readonly Risk[] = [
     name: "One party takes the service from the others.",
     when: [
       ...src("pbft", "batching/ liveness/ view-change/ tick"),
-      ...src("runtime", "intake/"),
+      ...src("runtime", "intake/ shares/"),
       ...src("execution", "work/"),
     ],
-    run: [...testsOf("simulator", "service hostile-runs"), ...e2e("floods")],
+    run: [...testsOf("simulator", "service hostile-runs shares"), ...e2e("floods")],
   },
   {
     name: "A rule of the manual or of the papers loses its test.",

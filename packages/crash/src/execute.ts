@@ -1,5 +1,5 @@
 /** Hands decided slots to execution in order, and records their completion. */
-import { assert, type Batch, type Digest, NULL_DIGEST, type SeqNum, type View } from "@narses/core";
+import { assert, type Batch, type Bundle, type Digest, NULL_DIGEST, type SeqNum, type View } from "@narses/core";
 import { forget } from "./request.ts";
 import type { CrashReplica } from "./state.ts";
 
@@ -13,6 +13,9 @@ export const mayExecuteNext = (r: CrashReplica, last: number): boolean =>
 /** Hands a decided slot to execution. `view` is the term or ballot of its entry in the log. */
 export function executeSlot(r: CrashReplica, seq: SeqNum, view: View, batch: Batch | undefined): void {
   r.handed = seq;
+  // The followers would otherwise learn of the decision only afterwards, and the next request would wait for the slot twice.
+  const isLong = ({ digest }: Bundle): boolean => r.waiting.get(digest)?.isLong === true;
+  if (r.role === "leader" && batch?.bundles.some(isLong) === true) r.beat = true;
   r.out.push({
     type: "execute",
     seq,

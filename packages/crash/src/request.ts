@@ -5,6 +5,8 @@ import { RELAYED_AT_ONCE_MAX, RELAYED_BYTES_MAX } from "./limits.ts";
 export interface Waiting {
   readonly bundle: Bundle;
   readonly sinceTick: number;
+  /** True if the runtime expects the bundle to take long. */
+  readonly isLong?: boolean;
 }
 
 interface Forwarded {
@@ -63,10 +65,10 @@ export interface Slots {
  * Queues a bundle that the runtime has admitted. The runtime bounds how many wait and never delivers one twice, so none
  * may be dropped here.
  */
-export function onRequest(r: Requests, bundle: Bundle, more = false): void {
+export function onRequest(r: Requests, bundle: Bundle, more = false, isLong = false): void {
   r.more = more;
   if (r.waiting.has(bundle.digest)) return;
-  const waiting: Waiting = { bundle, sinceTick: r.tick };
+  const waiting: Waiting = { bundle, sinceTick: r.tick, isLong };
   r.waiting.set(bundle.digest, waiting);
   enqueue(r, waiting);
 }

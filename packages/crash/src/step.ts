@@ -31,7 +31,7 @@ export function onSharedInput(
 ): void {
   switch (input.type) {
     case "request":
-      return onRequest(r, input.bundle, input.more);
+      return onRequest(r, input.bundle, input.more, input.isLong);
     case "read":
       return onRead(r, input);
     case "start":

@@ -58,6 +58,8 @@ export const VERIFIED_BUNDLES_MAX = 16_384;
 /** Validated client keys in the cache. The oldest is evicted. */
 export const CLIENT_KEYS_CACHED_MAX = 4_096;
 
+/** Payers whose debts and prices are remembered. Those that have sent nothing for longest are forgotten. */
+export const PAYERS_MAX = 16_384;
 /** Pending bundles of one client. Further bundles are refused with OVERLOADED. */
 export const PENDING_BUNDLES_PER_CLIENT_MAX = 64;
 /** Bytes of one client's pending bundles. Further bundles are refused with OVERLOADED. */
@@ -78,8 +80,9 @@ export const BUNDLES_AWAITED_TICKS = 3;
 /** The longest wait between two fetches of the same bundles, in status intervals. Each attempt adds one interval. */
 export const FETCH_INTERVALS_MAX = 10;
 /**
- * Connections that receive one client's replies. A further connection is accepted only if it delivers a new bundle. It
- * then replaces the oldest unproven connection, or else the one whose last new bundle is oldest.
+ * Connections that receive one client's replies because they have delivered a new bundle or proved its key. A further
+ * one replaces the one that did so longest ago. As many again may have repeated a known bundle, and as many again may
+ * only have named the client.
  */
 export const CONNECTIONS_PER_CLIENT_MAX = 8;
 /** Clients served over one connection, as with a gateway. At the bound, the oldest client is forgotten. */
@@ -89,7 +92,7 @@ export const CLIENT_OFFENCES_MAX = 4;
 
 /** Unanswered control calls on one connection. Further calls are refused with OVERLOADED. */
 export const CALLS_PER_CONNECTION_MAX = 64;
-/** Unanswered control calls on all connections together. Further calls are refused with OVERLOADED. */
+/** Unanswered control calls on all connections together. Further calls, except `session`, are refused with OVERLOADED. */
 export const CALLS_MAX = 1_024;
 /** Bytes of a control call's parameters. A larger call is refused with REQUEST_TOO_LARGE. */
 export const CALL_PARAMS_BYTES_MAX: number = 64 << 10;

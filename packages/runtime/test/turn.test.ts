@@ -30,6 +30,7 @@ import { createOutbox } from "../src/loop/outbox.ts";
 import { createSigner } from "../src/loop/signer.ts";
 import { createLoopControl, type LoopControl } from "../src/loop/loop-control.ts";
 import { createTurn } from "../src/loop/loop.ts";
+import { FairShare } from "../src/shares/fair-share.ts";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
 import { FakeLog, FakeTransport, recordingLogger } from "./support/fakes.ts";
 
@@ -131,6 +132,14 @@ function rig(
     engine,
     sendsEarly,
     inbox,
+    nowMs: () => 0,
+    shares: new FairShare({
+      parameters: config.parameters,
+      nowMs: () => 0,
+      leads: () => true,
+      mayHold: () => true,
+      onDelayed: () => undefined,
+    }),
     counters,
     incidents: new Incidents(() => 0),
     evidence: { keep: () => undefined },

@@ -23,3 +23,20 @@ test("no combination of one party's tactics breaks the bound of the terms", { ti
   }
   expect(failures).toEqual([]);
 });
+
+const PARTY = { n: 4, load: [{ clients: 2 }], distances: 20, strikes: "primary", outOfOffice: ["blames"] } as const;
+
+test("a party that gets its slower successor skipped cannot cut another term short as well", async () => {
+  const { terms } = await runTerms({ ...PARTY, inOffice: "races", slowness: [1, 1.5, 1, 1], seconds: 96 });
+  const cycles = terms.filter(({ view }) => view >= 4 && view < 12);
+  // The attack must have worked, or the share would prove nothing.
+  expect(cycles.map(({ view }) => view)).toEqual([4, 6, 7, 8, 10, 11]);
+  const timeOf = (chosen: typeof terms) => chosen.reduce((sum, { lengthMs }) => sum + lengthMs, 0);
+  expect(timeOf(cycles.filter(({ view }) => view % 4 !== 0)) / timeOf(cycles)).toBeGreaterThanOrEqual(0.63);
+});
+
+test.each(["parts", "floods"] as const)("a primary that %s keeps no request waiting for 12 s", async (inOffice) => {
+  const { groups } = await runTerms({ ...PARTY, inOffice, seconds: 54 });
+  expect(groups[0].longestMs).toBeGreaterThan(9_000);
+  expect(groups[0].longestMs).toBeLessThan(12_000);
+});

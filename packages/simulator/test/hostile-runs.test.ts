@@ -65,6 +65,6 @@ test.each(PLANS)("claims that fill every line neither depose the primary nor del
     fault: { ...flood, begin },
   });
   expect(viewChanges.filter(({ isRotation }) => !isRotation)).toEqual([]);
-  expect(replicas[1]?.status.pendingBundles).toBeGreaterThan(50);
+  expect(replicas[1]?.core.status().pendingBundles).toBeGreaterThan(50);
   expect(reconfiguredMs).toBeLessThan(7_000);
 });

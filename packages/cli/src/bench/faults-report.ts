@@ -17,7 +17,7 @@ export interface FaultRow extends FaultPoint, Service {
   /** The view changes include the rotations. */
   readonly viewChanges: number;
   readonly rotations: number;
-  /** The whole rate if the same replica crashes instead. It is NaN without a fault. */
+  /** The whole rate if the same replica crashes instead. It is NaN without a faulty replica. */
   readonly deadRate: number;
   readonly waste: string | undefined;
 }

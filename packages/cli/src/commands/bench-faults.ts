@@ -92,7 +92,7 @@ async function measure(
   const { groups, replacedMs = NaN, viewChanges, waste } = await measureService(experiment, signal);
   const victim = JSON.stringify([nameOf(point), fault?.strikes, fault?.job]);
   if (point.fault === "crash") deadRates.set(victim, groups[0].wholeRate);
-  if (fault !== undefined && !deadRates.has(victim)) {
+  if (fault !== undefined && fault.strikes !== "all" && !deadRates.has(victim)) {
     const dead = await measureService({ ...experiment, fault: { ...FAULTS.crash, strikes: fault.strikes } }, signal);
     deadRates.set(victim, dead.groups[0].wholeRate);
   }

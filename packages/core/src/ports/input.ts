@@ -34,6 +34,8 @@ export type Input<P extends Protocol = Pbft> =
       readonly more?: boolean;
       /** True for an approved reconfiguration that claims a turn. It passes the other claims. */
       readonly isUrgent?: boolean;
+      /** True if executing the bundle will probably keep a replica busy for tens of milliseconds, or longer. */
+      readonly isLong?: boolean;
     }
   | { readonly type: "message"; readonly from: ReplicaId; readonly message: Verified<P["message"]> }
   /**

@@ -95,6 +95,8 @@ export interface ExecutorOptions {
   readonly sharedBytes?: number | undefined;
   /** Receives the work of each operation and timer, if the cluster has a budget. */
   readonly onWork?: ((units: number) => void) | undefined;
+  /** Receives the number of a slot's bundles that are finished: 0 before the first, and then each further number. */
+  readonly onProgress?: ((finished: number) => void) | undefined;
 }
 
 /** Returns the results that the state keeps for exactly this bundle, if any. */
@@ -169,10 +171,11 @@ export function createExecutor(options: ExecutorOptions): Executor {
       const room = new ResultRoom(batch?.bundles.length ?? 0, hasVersion2(parameters) ? turn : undefined);
       const version = appVersionIn(state);
       let ordered = 0;
+      options.onProgress?.(0);
       const bundles = (batch?.bundles ?? []).map((bundle, leafIndex) => {
         const operationsBefore = ordered;
         ordered += bundle.operationCount;
-        return executeBundle(tools, {
+        const executed = executeBundle(tools, {
           seq,
           batchDigest,
           time,
@@ -188,6 +191,8 @@ export function createExecutor(options: ExecutorOptions): Executor {
           replies,
           interceptor,
         });
+        options.onProgress?.(leafIndex + 1);
+        return executed;
       });
       replies.write(state);
       const results = bundles.map((executed) => executed.results);

@@ -34,19 +34,17 @@ export interface Heartbeat {
   readonly moved: AddressMap;
 }
 
-export const newInstance = (): string =>
-  toHex(crypto.getRandomValues(new Uint8Array(INSTANCE_BYTES - MARK_BYTES.length))) + MARK;
-
 /** "rel/" in hex. The two numbers of a release follow it. */
 const RELEASE_MARK = "72656c2f";
 
-/** Nobody compares the instance ids of clients, so a client names its release there. Every release accepts that. */
-export function clientInstance(): string {
+/** A process names its release in its instance id, which every release accepts. Four random bytes tell copies apart. */
+export function newInstance(): string {
   const named = RELEASE_MARK + toHex(Uint8Array.from(RELEASES.at(-1)?.split(".") ?? [], Number));
-  return named + newInstance().slice(named.length);
+  const randomBytes = INSTANCE_BYTES - named.length / 2 - MARK_BYTES.length;
+  return named + toHex(crypto.getRandomValues(new Uint8Array(randomBytes))) + MARK;
 }
 
-/** Returns null for a client of a release up to 0.5. */
+/** Returns null for a client of a release up to 0.5, and for a replica of a release up to 0.6. */
 export const releaseIn = (instance: string): string | null =>
   instance.startsWith(RELEASE_MARK) ? fromHex(instance.slice(RELEASE_MARK.length)).subarray(0, 2).join(".") : null;
 

@@ -19,8 +19,8 @@ import {
   decodeHeartbeat,
   encodeHeartbeat,
   HEARTBEAT_BYTES_MAX,
-  clientInstance,
   newInstance,
+  releaseIn,
   takesHeartbeats,
 } from "../framing/heartbeat.ts";
 import {
@@ -70,7 +70,7 @@ export function helloOf(role: Role, replica: ReplicaId | undefined, cluster: Clu
     clusterId: digest(clusterId),
     epoch: cluster.epoch,
     replica,
-    instance: role === "client" ? clientInstance() : newInstance(),
+    instance: newInstance(),
     signatureSuite: cluster.signatureSuite,
   };
 }
@@ -214,6 +214,7 @@ class Libp2pTransport implements LastingTransport {
       clockAheadMs: heartbeats.aheadMs,
       copied: instances.areTwo(ms),
       saysCopied: heartbeats.saysCopied(ms),
+      release: link?.instance === undefined ? undefined : releaseIn(link.instance),
     }));
   }
 

@@ -277,8 +277,19 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
   },
   {
     name: "narses_pending_oldest_seconds",
-    help: "Age of the oldest client bundle waiting to be executed, or 0 if there is none.",
+    help: "Age of the oldest client bundle waiting to be executed, or 0 if there is none. A wait for a share does not count.",
     read: (s) => (s.pendingOldestMs ?? 0) / 1_000,
+  },
+  {
+    name: "narses_share_waiting_bundles",
+    help: "Client bundles that wait for their payer's share of the time. That is no fault.",
+    read: (s) => s.shares?.bundles ?? 0,
+  },
+  {
+    name: "narses_share_wait_seconds",
+    help: "How long a client's oldest bundle has waited for its share, for the clients that have waited longest.",
+    labels: ["client"],
+    read: (s) => (s.shares?.payers ?? []).map(({ client, oldestMs }) => [{ client }, oldestMs / 1_000]),
   },
   { name: "narses_client_connections", help: "Client connections that have sent a request.", read: (s) => s.clients },
   { name: "narses_wal_bytes", help: "Total size of the vote log's segment files.", read: () => logBytes() ?? [] },

@@ -62,10 +62,11 @@ export function watchSlowness(sources: Sources): SlownessWatch {
     // Requests also wait at a replica whose own machine is slow.
     const primary = [...(own.length > 0 ? [] : busyPrimary(before, now)), ...slowPrimary(now.engine)];
     const voters = now.claims.length + (now.engine.silence === undefined ? 1 : 0);
+    // No primary can serve without a quorum, and a correct one lets debtors wait.
+    const isJudged = voters >= quorum && sources.pending.excusedAgoMs > SAMPLES_KEPT * SAMPLE_MS;
     const slow = [
       ...own,
-      // No primary can serve without a quorum.
-      ...(voters >= quorum ? primary : []),
+      ...(isJudged ? primary : []),
       ...standingQueues(before, now),
       ...laggingPeers(history.at(-LAG_SAMPLES)?.sample ?? now, now),
     ];

@@ -21,6 +21,7 @@ import type { PeerState } from "@narses/network";
 import type { Executor } from "@narses/execution";
 import { keyHoldersIn } from "@narses/execution/internal";
 import { appVersionsOf, featuresOf, type AppVersions } from "../features.ts";
+import { WAITING_CLIENTS_SHOWN_MAX } from "../limits.ts";
 import type { OrderingEngine } from "../base/port.ts";
 import type { ArchiveMark } from "../transfer/archive-mark.ts";
 import { timeAheadMs } from "./agreed-time.ts";
@@ -34,6 +35,7 @@ import type { IntegrityStatus, SavedSnapshot } from "../base/stores.ts";
 import type { DiskSpace, DiskStatus } from "../telemetry/disk-space.ts";
 import type { Execution } from "../loop/execution-queue.ts";
 import type { PendingBundles } from "../intake/pending.ts";
+import type { FairShare, WaitingPayer } from "../shares/fair-share.ts";
 import type { Pruner } from "../transfer/pruner.ts";
 import type { Backfill, BackfillStatus } from "../transfer/backfill.ts";
 import type { Transfer, TransferReport, TransferStatus } from "../transfer/transfer.ts";
@@ -183,8 +185,13 @@ export interface ReplicaStatus extends IntegrityStatus {
   /** The number of client bundles that wait to be executed. `pendingBytes` is their size. */
   readonly pendingBundles: number;
   readonly pendingBytes: number;
-  /** How long the oldest pending bundle has waited, or null if none is pending. */
+  /**
+   * How long the oldest pending bundle has waited, or null if none is pending. A bundle that waits for its payer's share
+   * counts only the time since the last executed slot.
+   */
   readonly pendingOldestMs: number | null;
+  /** The pending bundles that wait for their payers' shares, and the payers that have waited longest. Absent if none does. */
+  readonly shares?: { readonly bundles: number; readonly payers: readonly WaitingPayer[] };
   /**
    * The compact proposals that wait for large bundles, lowest slot first. `proposalsAwaitedBytes` is the size of the
    * bundles that they already hold.
@@ -214,6 +221,7 @@ export interface StatusSources {
   readonly diskSpace: Pick<DiskSpace, "status">;
   readonly connections: ClientConnections;
   readonly pending: PendingBundles;
+  readonly shares: Pick<FairShare, "waiting">;
   readonly assembly: Pick<Assembly, "waiting" | "bytes">;
   readonly counters: Counters;
   /** The highest slot that the replica's files mentioned when it started. */
@@ -319,10 +327,16 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     pendingBundles: pending.size,
     pendingBytes: pending.bytes,
     pendingOldestMs: oldestMs === undefined ? null : Math.round(oldestMs),
+    ...sharesOf(sources.shares.waiting()),
     proposalsAwaited: assembly.waiting,
     proposalsAwaitedBytes: assembly.bytes,
     counters: structuredClone(counters),
   };
+}
+
+function sharesOf(payers: readonly WaitingPayer[]): Pick<ReplicaStatus, "shares"> {
+  const bundles = payers.reduce((sum, payer) => sum + payer.bundles, 0);
+  return bundles === 0 ? {} : { shares: { bundles, payers: payers.slice(0, WAITING_CLIENTS_SHOWN_MAX) } };
 }
 
 const clockOf = ({ replica, clockAheadMs }: PeerStatus): readonly ClockAhead[] =>

@@ -67,6 +67,12 @@ const schema = z.object({
     oldestMs: z.number().nullable(),
     clients: list(z.object({ client: text, bundles: int, oldestMs: z.number() })),
   }),
+  shares: z
+    .object({
+      bundles: int,
+      payers: list(z.object({ client: text, bundles: int, owesMs: z.number(), oldestMs: z.number() })),
+    })
+    .exactOptional(),
   rejections: list(
     z.object({
       from: int.exactOptional(),
@@ -122,6 +128,7 @@ export function renderWhy(report: WhyReport): string {
     ),
     source === "live" ? section("Peers", peers(report)) : "",
     section("Pending requests", waiting(report)),
+    section("Clients that wait for their share of the time", shares(report)),
     section("Messages rejected recently", rejections(report)),
     section("Recent warnings and errors", problems(report)),
   ];
@@ -199,6 +206,12 @@ function waiting({ waiting: w }: WhyReport): readonly string[] {
   );
   return [`  ${counted(w.bundles, "bundle")}, ${bytesText(w.bytes)}${oldest}`, ...clients];
 }
+
+const shares = (report: WhyReport): readonly string[] =>
+  (report.shares?.payers ?? []).map(
+    ({ client, bundles, owesMs, oldestMs }) =>
+      `  client ${client.slice(0, 12)}…  owes ${seconds(owesMs)}; ${counted(bundles, "bundle")}, the oldest for ${seconds(oldestMs)}`,
+  );
 
 const times = (count: number): string => (count === 1 ? "" : ` ×${count}`);
 

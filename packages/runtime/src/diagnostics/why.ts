@@ -87,6 +87,8 @@ export interface WhyReport {
     readonly oldestMs: number | null;
     readonly clients: readonly WaitingClient[];
   };
+  /** The pending bundles that wait for their payers' shares. That is no fault. Absent if none does. */
+  readonly shares?: NonNullable<ReplicaStatus["shares"]>;
   readonly rejections: readonly (Omit<RejectionIncident, "from"> & { readonly from?: number })[];
   readonly problems: readonly ProblemIncident[];
 }
@@ -154,6 +156,7 @@ export function whyOf(sources: WhySources): WhyReport {
         : { name: timer.name, view: timer.view, inMs: timer.ticksLeft * TICK_MS },
     peers,
     waiting: { bundles: status.pendingBundles, bytes: status.pendingBytes, oldestMs: status.pendingOldestMs, clients },
+    ...(status.shares !== undefined && { shares: status.shares }),
     rejections,
     problems,
   };
@@ -248,13 +251,20 @@ function findingsOf(sources: WhySources): readonly string[] {
   );
   const shown = engine.slots?.length ?? 0;
   if (engine.openSlots > shown) found.push(`${engine.openSlots - shown} more open slots`);
-  if (shown === 0 && engine.active && status.pendingBundles > 0) found.push(proposal(sources));
+  if (shown === 0 && engine.active && status.pendingBundles > (status.shares?.bundles ?? 0))
+    found.push(proposal(sources));
   found.push(...clocks.others, ...lostBlocks(status));
   // The findings above describe PBFT's phases. The other engines describe their own waits.
   if (found.length === 0 && (engine.slots === undefined || engine.name !== "pbft")) found.push(...engine.waitingFor);
-  const { timeAheadMs } = status;
+  const { timeAheadMs, shares } = status;
+  if (shares !== undefined) found.push(debtsOf(shares));
   if (timeAheadMs !== undefined) found.push(`its clock to reach the agreed time: ${timeAheadText(timeAheadMs)}`);
   return found;
+}
+
+function debtsOf({ bundles, payers }: NonNullable<ReplicaStatus["shares"]>): string {
+  const first = `the longest wait is that of client ${payers[0]?.client.slice(0, 12)}…`;
+  return `heavy clients to get their share of the time, which is no fault: it holds ${counted(bundles, "bundle")}, and ${first}`;
 }
 
 /** Reports missing blocks that every connected peer lacks. The peers may have pruned them permanently. */

@@ -1,8 +1,8 @@
 /**
- * Tracks the bundles that were given to the engine and are not executed yet.
+ * Tracks the bundles that were admitted and are not executed yet.
  *
- * The engine also holds these bundles, and runs its request timers on them until it is notified. Every bundle that
- * leaves this table must therefore be executed or be reported to the engine as obsolete.
+ * Each waits for its payer's share, or the engine holds it too. The engine runs its request timers on them until it is
+ * notified. Every bundle that leaves this table must therefore be executed or be reported as obsolete.
  */
 import type { Bundle, ClientConnection, ClientId, Digest, Parameters, ReplicaId } from "@narses/core";
 import type { Evictions } from "@narses/execution";
@@ -31,6 +31,10 @@ export class PendingBundles {
   readonly #claims = new Map<Digest, HeldClaim>();
   /** The arrival time of each bundle, in order of arrival. A claim has none, because a long line is no fault. */
   readonly #sinceMs = new Map<Digest, number>();
+  /** The bundles that may be waiting for their payer's share. */
+  readonly #excused = new Set<Digest>();
+  #excusedAtMs = -Infinity;
+  #executedAtMs = -Infinity;
   readonly #bySource = new Map<BundleSource, Held>();
   readonly #sources = new Map<Digest, BundleSource>();
   #bytes = 0;
@@ -55,10 +59,29 @@ export class PendingBundles {
     return this.#claims;
   }
 
-  /** How long the oldest bundle has waited, or undefined if none is pending. */
+  /**
+   * How long the oldest bundle has waited, or undefined if none is pending. A debt is no fault, so an excused bundle
+   * counts only the time since the last executed slot.
+   */
   get oldestMs(): number | undefined {
-    for (const sinceMs of this.#sinceMs.values()) return this.#nowMs() - sinceMs;
-    return undefined;
+    let oldest: number | undefined;
+    for (const [digest, sinceMs] of this.#sinceMs) {
+      const isExcused = this.#excused.has(digest);
+      oldest = Math.min(oldest ?? Infinity, isExcused ? Math.max(sinceMs, this.#executedAtMs) : sinceMs);
+      if (!isExcused) break;
+    }
+    return oldest === undefined ? undefined : this.#nowMs() - oldest;
+  }
+
+  /** The time since a bundle was last excused. */
+  get excusedAgoMs(): number {
+    return this.#nowMs() - this.#excusedAtMs;
+  }
+
+  /** Records that a pending bundle may have to wait for its payer's share. */
+  excuse(digest: Digest): void {
+    if (this.has(digest)) this.#excused.add(digest);
+    this.#excusedAtMs = this.#nowMs();
   }
 
   /** Lists up to `max` clients with pending bundles. The client that has waited longest comes first. */
@@ -140,6 +163,7 @@ export class PendingBundles {
     this.#byDigest.delete(digest);
     this.#sinceMs.delete(digest);
     this.#claims.delete(digest);
+    this.#excused.delete(digest);
     const own = this.#byClient.get(bundle.client);
     own?.delete(digest);
     if (own?.size === 0) this.#byClient.delete(bundle.client);
@@ -169,6 +193,7 @@ export class PendingBundles {
    */
   executed(bundles: readonly Bundle[], isDone: (bundle: Bundle) => boolean, evictions?: Evictions): readonly Digest[] {
     if (this.size === 0 && evictions === undefined) return [];
+    this.#executedAtMs = this.#nowMs();
     const clients = new Set<ClientId>(evictions?.clients);
     // Bundles at or below the previous floor need no scan. Their sessions were open when they arrived or when the floor
     // passed them, so the eviction of their own client covers them.

@@ -27,6 +27,7 @@ import { BLOCKS_UNSYNCED_BYTES_MAX, EXECUTION_MS_MAX, TURN_OPERATIONS_MAX } from
 import type { PendingBundles } from "../intake/pending.ts";
 import type { Probe } from "../telemetry/probe.ts";
 import type { Replies } from "../replies/replies.ts";
+import type { FairShare } from "../shares/fair-share.ts";
 import type { Supervisor } from "../supervision/supervisor.ts";
 import { yieldToEventLoop } from "./yield.ts";
 import type { Halt, HaltCell } from "../base/halt.ts";
@@ -44,6 +45,9 @@ export interface ExecutionOptions {
   readonly recent?: RecentBlocks | undefined;
   readonly hasher: Hasher;
   readonly pending: PendingBundles;
+  readonly shares?: Pick<FairShare, "executed" | "forget" | "expectsLongSlot"> | undefined;
+  /** Transmits the replies that are queued. */
+  readonly flush?: (() => void) | undefined;
   readonly admission: Pick<AdmissionControl, "doneNow">;
   readonly replies: Pick<Replies, "executed">;
   readonly counters: Counters;
@@ -115,6 +119,7 @@ class ExecutionQueue implements Execution {
   #unsyncedBytes = 0;
   /** The time spent executing since the queue was last empty or execution last yielded. */
   #busyMs = 0;
+  #slotStartedMs = 0;
 
   constructor(options: ExecutionOptions) {
     this.#options = options;
@@ -184,6 +189,8 @@ class ExecutionQueue implements Execution {
         return;
       }
       if (this.#stopsBefore(effect)) return;
+      // The clients of the previous slot must not wait for their replies behind a long one.
+      if (operations > 0 && this.#options.shares?.expectsLongSlot === true) this.#options.flush?.();
       operations += 1 + this.#execute(effect).operations;
       this.#pause();
     }
@@ -231,6 +238,7 @@ class ExecutionQueue implements Execution {
     const { seq, batch, certificate } = effect;
     const { executor, supervisor, measures } = this.#options;
     const startedMs = measures.nowMs();
+    this.#slotStartedMs = startedMs;
     const execute = (): ExecutedSlot => executor.execute(seq, batch, certificate);
     const hasEndedBefore = stored !== undefined || this.#isRecent(effect);
     const slot =
@@ -261,7 +269,7 @@ class ExecutionQueue implements Execution {
   }
 
   #finish(slot: ExecutedSlot, checkpoint: boolean): void {
-    const { pending, admission, replies, counters, probe, input } = this.#options;
+    const { pending, admission, replies, counters, probe, input, shares, measures } = this.#options;
     const { seq } = slot.block.header;
     probe?.executed(slot.block, slot.hash);
     counters.slotsExecuted++;
@@ -271,11 +279,8 @@ class ExecutionQueue implements Execution {
       this.lastFailedTimer = timer;
       this.#options.logger.warn({ seq, code: timer.code }, failedTimerText(timer));
     }
-    const obsolete = pending.executed(
-      slot.bundles.map(({ bundle }) => bundle),
-      admission.doneNow(),
-      slot.evictions,
-    );
+    const bundles = slot.bundles.map(({ bundle }) => bundle);
+    const obsolete = pending.executed(bundles, admission.doneNow(), slot.evictions);
     replies.executed(slot);
     probe?.answered?.(slot.block);
     this.#options.onExecuted?.(slot.block);
@@ -286,6 +291,8 @@ class ExecutionQueue implements Execution {
     else if (this.#unsyncedBytes > BLOCKS_UNSYNCED_BYTES_MAX) this.#waitFor(this.#syncBlocks());
     const written = this.#options.state.writeEarly?.();
     if (written !== undefined) this.#waitFor(written);
+    shares?.executed(bundles, measures.nowMs() - this.#slotStartedMs);
+    shares?.forget(obsolete);
   }
 
   async #syncBlocks(): Promise<void> {

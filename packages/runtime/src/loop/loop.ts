@@ -1,7 +1,7 @@
 /**
  * Runs the replica's main loop. One turn does the following, in order:
  * 1. Read a bounded share of the inbox.
- * 2. Step the engine through those inputs.
+ * 2. Step the engine through those inputs, except for the bundles that must wait for their payer's share.
  * 3. Make the engine's records durable with one fsync.
  * 4. Send the engine's messages.
  * 5. Execute decided slots.
@@ -33,6 +33,7 @@ import type { Journal } from "./journal.ts";
 import type { LogLimiter } from "../telemetry/log.ts";
 import type { Incidents } from "../telemetry/incidents.ts";
 import type { Outbox } from "./outbox.ts";
+import type { FairShare } from "../shares/fair-share.ts";
 import type { Probe } from "../telemetry/probe.ts";
 
 export interface TurnOptions {
@@ -43,6 +44,8 @@ export interface TurnOptions {
    * Decodes, verifies and admits an item, and returns the engine's inputs. It must not throw, whatever the bytes are.
    */
   readonly read: (item: Item) => readonly Input[];
+  readonly shares: Pick<FairShare, "admit" | "release" | "stopwatch">;
+  readonly nowMs: () => number;
   readonly journal: Journal;
   /**
    * If true, messages that precede the turn's first record are sent before the fsync. Crash-fault engines emit
@@ -72,14 +75,19 @@ export interface TurnOptions {
 
 /** Returns the function that takes one turn. `LoopControl` decides when it runs. */
 export function createTurn(options: TurnOptions): () => void {
-  const { loop, inbox, outbox, execution, counters, probe } = options;
+  const { loop, inbox, outbox, execution, counters, shares, nowMs, probe } = options;
   return () => {
     counters.turns++;
     try {
+      const startedMs = nowMs();
+      const admitted = counters.bundlesAdmitted;
       const effects = stepAll(options);
       probe?.stepped?.();
       if (effects.length > 0) act(options, effects);
       else probe?.effects(effects);
+      // Nobody pays for the turns of an idle replica.
+      if (counters.bundlesAdmitted > admitted || effects.some(({ type }) => type === "persist"))
+        shares.stopwatch.ordered(nowMs() - startedMs);
       // Execution blocks this thread, and the peers can work in the meantime.
       if (execution.ready) outbox.flush();
       execution.run();
@@ -92,16 +100,18 @@ export function createTurn(options: TurnOptions): () => void {
 }
 
 /** Steps the engine through this turn's share of the inbox, and returns the effects. */
-function stepAll({ engine, inbox, read }: TurnOptions): readonly Effect[] {
+function stepAll({ engine, inbox, read, shares }: TurnOptions): readonly Effect[] {
   const effects: Effect[] = [];
   // Requests are stepped last and together, so that all requests of this turn can share a proposal.
   const requests: Request[] = [];
+  const pass = (input: Input | undefined): void => {
+    if (input?.type === "request") requests.push(input);
+    else if (input !== undefined) for (const effect of stepOf(engine, input)) effects.push(effect);
+  };
   inbox.take((item) => {
-    for (const input of read(item)) {
-      if (input.type === "request") requests.push(input);
-      else for (const effect of stepOf(engine, input)) effects.push(effect);
-    }
+    for (const input of read(item)) pass(shares.admit(input));
   });
+  for (const input of shares.release()) pass(input);
   const last = requests.at(-1);
   for (const request of requests) {
     for (const effect of stepOf(engine, request === last ? request : { more: true, ...request })) effects.push(effect);

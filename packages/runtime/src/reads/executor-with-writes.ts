@@ -24,6 +24,7 @@ interface Parts {
   readonly app: StateMachine;
   readonly intercept?: Intercept | undefined;
   readonly sharedBytes?: number;
+  readonly onProgress?: (finished: number) => void;
 }
 
 function rulesOf({ cluster, clusterId, epochs }: Parts): EpochRules | undefined {
@@ -42,12 +43,12 @@ export function claimsOf(parts: Parts, executor: Executor): AdmissionOptions["cl
 }
 
 export function executorOf(parts: Parts, head: Head): ExecutorWithWrites {
-  const { cluster, state, hasher, logger, app, intercept, sharedBytes } = parts;
+  const { cluster, state, hasher, logger, app, intercept, sharedBytes, onProgress } = parts;
   const { parameters } = cluster;
   const sessions = new DecodedSessions();
   const epoch = rulesOf(parts);
-  const make = (over: StateStore): Executor =>
-    createExecutor({ state: over, sessions, hasher, logger, app, parameters, head, epoch, intercept, sharedBytes });
+  const common = { sessions, hasher, logger, app, parameters, head, epoch, intercept, sharedBytes, onProgress };
+  const make = (over: StateStore): Executor => createExecutor({ state: over, ...common });
   if (!parameters.fastReads) return { executor: make(state), writes: undefined, sessions };
   const writes = new RecentWrites(head.header.seq);
   const executor: Executor = writes.follow(make(writes.watch(state, () => executor.head.header.seq + 1)));

@@ -1,5 +1,5 @@
 /** Creates the second layer of a replica: it admits bundles, executes decided slots, replies, and transfers state. */
-import { traitsOf, type StableCheckpoint } from "@narses/core";
+import { primaryOf, traitsOf, type StableCheckpoint } from "@narses/core";
 import { nextTimer, type Executor } from "@narses/execution";
 import { STATE_LOST, type HaltCell } from "../base/halt.ts";
 import type { Input } from "../base/port.ts";
@@ -14,6 +14,7 @@ import { claimsOf, executorOf } from "../reads/executor-with-writes.ts";
 import { createReads, type Reads } from "../reads/reads.ts";
 import { createAnswers, type Answers } from "./answers.ts";
 import { ClientConnections } from "../replies/client-connections.ts";
+import { FairShare } from "../shares/fair-share.ts";
 import { recoveryHorizon } from "../startup/recovery.ts";
 import { createBoundedQueries } from "../supervision/bounded-queries.ts";
 import { FinishedSlots } from "../supervision/finished-slots.ts";
@@ -28,6 +29,7 @@ export interface Executing extends Answers {
   /** The slot that this replica had reached before it was restarted. */
   readonly horizon: number;
   readonly pending: PendingBundles;
+  readonly shares: FairShare;
   readonly connections: ClientConnections;
   readonly admission: AdmissionControl;
   readonly epochEnd: EpochEnd;
@@ -52,11 +54,13 @@ export function createExecuting(ordering: Ordering): Executing {
   const horizon = recoveryHorizon(ordering.records, blocks);
   const supervisor = supervisorOf(ordering, horizon);
   const intercept = supervisor?.intercept ?? parts.intercept;
-  const { executor, writes, sessions } = executorOf({ ...parts, intercept }, ordering.heads.durable);
+  const pending = new PendingBundles(parameters, ordering.nowMs);
+  const shares = sharesOf(ordering, pending);
+  const onProgress = shares.stopwatch.lap;
+  const { executor, writes, sessions } = executorOf({ ...parts, intercept, onProgress }, ordering.heads.durable);
   const executedSeq = (): Executor["head"]["header"]["seq"] => executor.head.header.seq;
   const halt: HaltCell = { current: ordering.heads.isPlaceholder === true ? STATE_LOST : undefined };
 
-  const pending = new PendingBundles(parameters, ordering.nowMs);
   const connections = new ClientConnections((connection) => ordering.inbox.penalise(connection));
   const admission = createAdmission({
     state,
@@ -117,6 +121,8 @@ export function createExecuting(ordering: Ordering): Executing {
     blocks,
     hasher,
     pending,
+    shares,
+    flush: () => ordering.outbox.flush(),
     admission,
     halt,
     counters,
@@ -151,7 +157,11 @@ export function createExecuting(ordering: Ordering): Executing {
     input: notifyEngine,
     stopped: loop.isStopped,
     fatal: loop.fatal,
-    obsolete: () => pending.obsolete(admission.doneNow()),
+    obsolete() {
+      const digests = pending.obsolete(admission.doneNow());
+      shares.forget(digests);
+      return digests;
+    },
   });
   const reads = createReads(parts, {
     config,
@@ -175,6 +185,7 @@ export function createExecuting(ordering: Ordering): Executing {
     forks,
     horizon,
     pending,
+    shares,
     connections,
     admission,
     epochEnd,
@@ -186,6 +197,20 @@ export function createExecuting(ordering: Ordering): Executing {
     stateTransfer,
     reads,
   };
+}
+
+function sharesOf({ parts, view, nowMs }: Ordering, pending: PendingBundles): FairShare {
+  const { self, cluster, transport } = parts;
+  const olderPeers = (): number =>
+    transport.peers?.().filter(({ connected, release }) => connected && release === null).length ?? 0;
+  return new FairShare({
+    parameters: cluster.parameters,
+    nowMs,
+    leads: () => primaryOf(view.current, cluster.replicas.length) === self,
+    // More than f older replicas could depose a primary that holds bundles. Fewer may be lying about their release.
+    mayHold: () => olderPeers() <= cluster.f,
+    onDelayed: (digest) => pending.excuse(digest),
+  });
 }
 
 function supervisorOf({ parts, engine, heads, nowMs, loop }: Ordering, horizon: number): Supervisor | undefined {

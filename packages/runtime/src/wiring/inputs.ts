@@ -28,7 +28,7 @@ export function createInputs(wired: Wired): Inputs {
     forks,
     epochCheck,
   ];
-  const working = [inbox, donor, backfill, pruner, epochCheck];
+  const working = [inbox, donor, backfill, pruner, epochCheck, wired.shares];
   const timeAlarm = createTimeAlarm({
     aheadMs: () => timeAheadMs(wired.executor.head.header, clock.wallMs(), cluster.parameters),
     logger: parts.logger,

@@ -82,6 +82,7 @@ function observerOf(lower: Ordering & Executing, assembly: Assembly): Serving["o
     diskSpace,
     connections,
     pending,
+    shares: lower.shares,
     forks: lower.forks,
     assembly,
     counters,

@@ -45,6 +45,8 @@ export function turnOf(wired: Wired): () => void {
     engine,
     inbox,
     read,
+    shares: wired.shares,
+    nowMs: wired.nowMs,
     journal,
     outbox,
     execution,

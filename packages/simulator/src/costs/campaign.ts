@@ -1,7 +1,7 @@
 /**
  * Adds a run with costs to each seed that has the current profile and no faults. The seed's own run cannot show waste,
  * because it has tiny bundles, scripted clients and arbitrary timeouts. With PBFT, a hostile run follows it, and
- * sometimes a run through a whole cycle of terms.
+ * sometimes a run through a whole cycle of terms. Any engine sometimes gets a run with heavy and light clients.
  */
 import { Random } from "../base/random.ts";
 import { Violation } from "../base/violation.ts";
@@ -11,6 +11,7 @@ import type { SimResult } from "../simulate.ts";
 import { drawHostileRun, runHostile } from "./hostile-runs.ts";
 import { measureService, type Experiment } from "./measure.ts";
 import type { Load } from "./setting.ts";
+import { drawShareRun, runShares } from "./share-runs.ts";
 import { drawTermRun, runTerms } from "./term-runs.ts";
 
 /** A much narrower uplink or a much slower machine is a fault, for which a primary is rightly replaced. */
@@ -23,8 +24,8 @@ const LOADS: readonly Load[] = [
   { clients: 64, payloadBytes: 6_000 },
 ];
 const SECONDS = 5;
-/** A cycle of terms takes the simulator seconds, so only this share of the seeds gets one. */
-const TERM_RUN_SHARE = 0.1;
+/** A cycle of terms and a run of shares each take the simulator seconds, so only this part of the seeds gets one. */
+const LONG_RUN_CHANCE = 0.1;
 
 function drawExperiment({ seed, engine, quorums: { n }, parameters }: RunPlan): Experiment {
   const random = new Random(`seed ${seed}`).split("costs");
@@ -48,7 +49,7 @@ async function runFaultless(experiment: Experiment): Promise<void> {
 }
 
 /** Returns the result, changed to a failure if the run breaks an oracle. */
-async function judged<Run>(result: SimResult, drawn: Run, run: (drawn: Run) => Promise<void>): Promise<SimResult> {
+async function judged<Run>(result: SimResult, drawn: Run, run: (drawn: Run) => Promise<unknown>): Promise<SimResult> {
   if (result.outcome !== "ok") return result;
   try {
     await run(drawn);
@@ -68,8 +69,9 @@ export async function withCostRun(result: SimResult): Promise<SimResult> {
   const applies = profile === "current" && faults === "none" && oracles === undefined && quorums.n > 1;
   if (!applies) return result;
   const faultless = await judged(result, drawExperiment(result.plan), runFaultless);
-  if (engine !== undefined) return faultless;
-  const hostile = await judged(faultless, drawHostileRun(seed), runHostile);
-  const hasTermRun = new Random(`seed ${seed}`).split("term run").chance(TERM_RUN_SHARE);
-  return hasTermRun ? judged(hostile, drawTermRun(seed), runTerms) : hostile;
+  const has = (run: string): boolean => new Random(`seed ${seed}`).split(run).chance(LONG_RUN_CHANCE);
+  const shared = has("share run") ? await judged(faultless, drawShareRun(seed), runShares) : faultless;
+  if (engine !== undefined) return shared;
+  const hostile = await judged(shared, drawHostileRun(seed), runHostile);
+  return has("term run") ? judged(hostile, drawTermRun(seed), runTerms) : hostile;
 }

@@ -23,9 +23,10 @@ import {
   together,
   type Tactic,
 } from "./tactics.ts";
+import { HEAVIEST, intrude, leaveWork } from "./work-tactics.ts";
 
 export interface Fault {
-  /** The backup is the one whose turn as primary comes last. */
+  /** The backup is the one whose turn as primary comes last. With "all", no replica counts as faulty. */
   readonly strikes: "primary" | "backup" | "all";
   readonly begin: Tactic;
 }
@@ -61,7 +62,11 @@ export type FaultName =
   | "false-lag"
   | "usurper"
   | "usurper-holes"
-  | "framer-decoys";
+  | "framer-decoys"
+  | "parting-primary"
+  | "heavy-client"
+  | "heavy-keys"
+  | "bulk-import";
 
 export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
   crash: { title: "The primary crashes", strikes: "primary", begin: (replica) => replica.exit() },
@@ -153,5 +158,26 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
     strikes: "backup",
     only: BYZANTINE,
     begin: together(cling, serveDecoys, frameOthers, complain, abstain, beginLate),
+  },
+  "parting-primary": {
+    title: "A backup blames, censors, and leaves full blocks behind",
+    strikes: "backup",
+    only: BYZANTINE,
+    begin: together(cling, leaveWork(9_900), complain),
+  },
+  "heavy-client": {
+    title: "One client sends the most expensive operations",
+    strikes: "all",
+    begin: intrude({ clients: 1, job: HEAVIEST }),
+  },
+  "heavy-keys": {
+    title: "Twelve keys send the most expensive operations",
+    strikes: "all",
+    begin: intrude({ clients: 12, job: HEAVIEST }),
+  },
+  "bulk-import": {
+    title: "One client imports costly rows as fast as it can",
+    strikes: "all",
+    begin: intrude({ clients: 1, inFlight: 1_024, job: { units: 400 } }),
   },
 };

@@ -51,6 +51,8 @@ export class CostReplica {
     pass(frame);
   /** A fault replaces this function to rewrite the batches that the replica proposes. */
   pack: (picked: readonly Bundle[]) => readonly Bundle[] = (picked) => picked;
+  /** A fault sets this to claim an older release, beside which its peers hold nothing back. */
+  release: string | null = "0.7";
   /** The engine's own copy of the parameters, which a fault may change. */
   readonly engineParameters: Parameters;
   private readonly world: CostWorld;
@@ -231,11 +233,12 @@ export class CostReplica {
         return isTaken;
       },
       peers: () =>
-        Array.from(this.peers, ([replica, { connected, flow }]) => ({
+        Array.from(this.peers, ([replica, { peer, connected, flow }]) => ({
           replica,
           connected,
           queuedBytes: flow.queuedBytes,
           problem: undefined,
+          release: peer.release,
           ...NO_COUNTS,
         })),
       stop: () => Promise.resolve(this.exit()),

@@ -22,7 +22,7 @@ const NOTHING = jobOf({ units: 0 });
 
 const is = (frame: Uint8Array, ...tags: readonly number[]): boolean => tags.includes(frame[1] ?? 0);
 
-function every({ process }: CostReplica, ms: number, act: () => void): void {
+export function every({ process }: Pick<CostReplica, "process">, ms: number, act: () => void): void {
   const again = (): void => {
     process.after(1_000 * ms, again);
     act();
@@ -30,7 +30,7 @@ function every({ process }: CostReplica, ms: number, act: () => void): void {
   again();
 }
 
-function bundleIn({ codec }: CostWorld, frame: Uint8Array): Bundle | undefined {
+export function bundleIn({ codec }: CostWorld, frame: Uint8Array): Bundle | undefined {
   const decoded = is(frame, TAG.BUNDLE) ? codec.decodeClient(frame) : undefined;
   return decoded?.ok === true && decoded.value.type === "request" ? decoded.value.bundle : undefined;
 }
@@ -105,26 +105,30 @@ export function claimToLag(replica: CostReplica, { codec }: CostWorld): void {
   };
 }
 
-/** The replica blames every other primary. */
-export function complain(replica: CostReplica, { codec, cluster }: CostWorld): void {
-  const isBackup = (): boolean => replica.status.active && !replica.leads;
-  const { outgoing } = replica;
-  every(replica, COMPLAINT_INTERVAL_MS, () => {
-    if (!isBackup()) return;
-    const { view, active, primary, stableSeq, executedSeq } = replica.status;
-    const viewChanges = new Uint8Array(Math.ceil(cluster.replicas.length / 8));
-    viewChanges[primary >> 3] = 1 << (primary % 8);
-    // It claims to hold the open slots, so that nobody repeats them.
-    const slots = new Uint8Array(2 * cluster.parameters.pipelineDepth).fill(0b111);
-    const status = { view, active, stableSeq, executedSeq, slots, viewChanges };
-    const frame = codec.encodePeer({ type: "status", status });
-    for (const { id } of cluster.replicas) replica.sendToPeer(id, frame);
-  });
-  // Its true STATUS would withdraw the complaint.
-  replica.outgoing = (to, frame, pass) => {
-    if (!is(frame, TAG.STATUS) || !isBackup()) outgoing(to, frame, pass);
+/** The replica blames the chosen primaries, and casts no votes under them, so that the others ask for a view change too. */
+export const blame =
+  (isChosen: (primary: number) => boolean): Tactic =>
+  (replica, { codec, cluster }) => {
+    const isBlaming = (): boolean => replica.status.active && !replica.leads && isChosen(replica.status.primary);
+    const { outgoing } = replica;
+    every(replica, COMPLAINT_INTERVAL_MS, () => {
+      if (!isBlaming()) return;
+      const { view, active, primary, stableSeq, executedSeq } = replica.status;
+      const viewChanges = new Uint8Array(Math.ceil(cluster.replicas.length / 8));
+      viewChanges[primary >> 3] = 1 << (primary % 8);
+      // It claims to hold the open slots, so that nobody repeats them.
+      const slots = new Uint8Array(2 * cluster.parameters.pipelineDepth).fill(0b111);
+      const status = { view, active, stableSeq, executedSeq, slots, viewChanges };
+      const frame = codec.encodePeer({ type: "status", status });
+      for (const { id } of cluster.replicas) replica.sendToPeer(id, frame);
+    });
+    // Its true STATUS would withdraw the complaint.
+    replica.outgoing = (to, frame, pass) => {
+      if (!is(frame, TAG.STATUS, TAG.VOTES) || !isBlaming()) outgoing(to, frame, pass);
+    };
   };
-}
+
+export const complain: Tactic = blame(() => true);
 
 export function stopOnPurpose({ core, name }: CostReplica, world: CostWorld): void {
   core

@@ -1,0 +1,122 @@
+/** Light clients keep their share beside heavy ones, and nobody else pays for it. `NARSES_E2E=full` runs five seeds. */
+import { describe, expect, test } from "vitest";
+import { FULL } from "../../../test/support/size.ts";
+import type { Fault } from "../src/costs/faults.ts";
+import { floodFault } from "../src/costs/hostile-runs.ts";
+import { measureService, type Experiment } from "../src/costs/measure.ts";
+import type { CostReplica } from "../src/costs/replica.ts";
+import type { Load } from "../src/costs/setting.ts";
+import { drawShareRun, measureShares, runShares } from "../src/costs/share-runs.ts";
+import { HEAVIEST, stream } from "../src/costs/work-tactics.ts";
+
+const SEEDS = FULL ? [1, 2, 3, 4, 5] : [1];
+const LIGHT = { clients: 2 };
+const heavy = (clients: number): Load => ({ clients, job: HEAVIEST });
+const median = (values: number[]) => values.sort((a, b) => a - b)[values.length >> 1] as number;
+
+async function overSeeds(measure: (seed: number) => Promise<number>): Promise<number> {
+  const values: number[] = [];
+  for (const seed of SEEDS) values.push(await measure(seed));
+  return median(values);
+}
+
+const run = (experiment: Experiment) =>
+  measureService({ distances: 5, warmUpSeconds: 2, measuredSeconds: experiment.seconds, ...experiment });
+/** Replicas hold nothing back beside older ones, so this cluster behaves as if it had no shares. */
+const withoutShares = ({ begin }: Partial<Fault> = {}): Fault => ({
+  strikes: "all",
+  begin(replica, world, all) {
+    replica.release = null;
+    begin?.(replica, world, all);
+  },
+});
+
+describe("light clients and heavy ones both keep their share", () => {
+  test.each([
+    ["pbft", 1, 0.45, 20],
+    ["raft", 1, 0.45, 12],
+    ["paxos", 1, 0.45, 12],
+    ["pbft", 40, 0.33, 30],
+  ] as const)("under %s beside %i heavy keys", async (protocol, keys, share, seconds) => {
+    const kept: { light: number; heavy: number }[] = [];
+    const setting = { protocol, distances: 5, heavy: heavy(keys), seconds, warmUpSeconds: keys > 1 ? 20 : 4 };
+    for (const seed of SEEDS) kept.push(await measureShares({ ...setting, seed }));
+    expect.soft(median(kept.map(({ light }) => light))).toBeGreaterThanOrEqual(share);
+    expect(median(kept.map((one) => one.heavy))).toBeGreaterThanOrEqual(0.45);
+  });
+
+  test("without terms, where a backup deposes a primary that starves a request", async () => {
+    const parameters = { proposalDelayTicksMax: 0 };
+    await runShares({ distances: 20, heavy: heavy(40), parameters, warmUpSeconds: 20, seconds: 30 });
+  });
+
+  test.each(FULL ? Array.from({ length: 20 }, (_, i) => i + 1) : [1, 2, 3])("in the drawn run of seed %i", (seed) =>
+    runShares(drawShareRun(seed)),
+  );
+
+  test("although twelve keys lower their price with cheap operations", async () => {
+    const begin = stream(25, (i) => [`key ${(i >> 4) % 12}`, i % 16 < 12 ? { units: 0 } : HEAVIEST]);
+    const alone = await run({ load: [LIGHT], seconds: 2 });
+    const rate = await overSeeds(async (seed) => {
+      const { groups } = await run({
+        seed,
+        load: [LIGHT],
+        fault: { strikes: "all", begin },
+        seconds: 36,
+        measuredSeconds: 24,
+      });
+      return groups[0].rate;
+    });
+    expect(rate / alone.groups[0].rate).toBeGreaterThanOrEqual(0.33);
+  });
+});
+
+describe("beside older replicas", () => {
+  test("nothing is held back, unless only f claim to be older", async () => {
+    const alone = await run({ load: [LIGHT], seconds: 2 });
+    const keptBeside = async (older: number) => {
+      const begin: Fault["begin"] = (replica) => (replica.release = replica.id < older ? null : "0.7");
+      const { groups } = await run({ load: [LIGHT, heavy(1)], fault: { strikes: "all", begin }, seconds: 20 });
+      return groups[0].rate / alone.groups[0].rate;
+    };
+    expect(await keptBeside(4)).toBeLessThan(0.2);
+    // One party cannot switch the shares off by claiming an older release.
+    expect(await keptBeside(1)).toBeGreaterThan(0.4);
+  });
+});
+
+describe("shares cost nothing", () => {
+  const PERSON = { clients: 1, thinkMs: 1_000 };
+
+  test.each([
+    ["eight busy clients beside a person", [{ clients: 8, job: { units: 10_000 } }, PERSON], 20],
+    ["a heavy client beside a person", [heavy(1), PERSON], 30],
+    ["twelve heavy keys beside a person", [heavy(12), PERSON], 40],
+    ["an import beside a person", [{ clients: 1, inFlight: 1_024, job: { units: 400 } }, PERSON], 12],
+    ["four imports", [{ clients: 4, inFlight: 512, job: { units: 200 } }], 5],
+    ["a crowd of light clients", [{ clients: 64 }], 1],
+  ] as const)("to %s", async (_who, load, seconds) => {
+    const ratio = await overSeeds(async (seed) => {
+      const rateOf = async (fault?: Fault) => (await run({ seed, load, seconds, fault })).groups[0].rate;
+      return (await rateOf()) / (await rateOf(withoutShares()));
+    });
+    expect(ratio).toBeGreaterThanOrEqual(0.95);
+  });
+
+  test.each([
+    ["a new key for each heavy operation", { strikes: "all", begin: stream(100, (i) => [`key ${i}`, HEAVIEST]) }],
+    ["200 keys that claim turns", floodFault(200)],
+  ] as const)("but a little patience to a modest client among %s", async (_flood, flood) => {
+    const load = [{ clients: 1, job: { units: 20_000 }, thinkMs: 200 }, LIGHT] as const;
+    const longestOf = async (fault: Fault) => (await run({ load, fault, seconds: 30 })).groups[0].longestMs;
+    expect(await longestOf(flood)).toBeLessThan(2 * (await longestOf(withoutShares(flood))));
+  });
+});
+
+test("`why` and the metrics name a client that waits for its share", async () => {
+  const { replicas } = await run({ load: [LIGHT, heavy(12)], warmUpSeconds: 6, seconds: 2 });
+  const { core } = replicas.find(({ leads }) => leads) as CostReplica;
+  const [payer] = core.why().shares?.payers ?? [];
+  expect(payer).toMatchObject({ bundles: 1, client: expect.stringMatching(/^[0-9a-f]{64}$/) });
+  expect(await core.metrics().render()).toContain(`narses_share_wait_seconds{client="${payer?.client}"}`);
+});
