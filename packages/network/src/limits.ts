@@ -17,9 +17,15 @@ export interface NetworkLimits {
    * dropped and counted.
    */
   readonly clientQueueBytesMax: number;
-  /** The most bytes queued for all clients together. A frame that does not fit is dropped and counted. */
+  /**
+   * The most bytes queued for all clients together. A frame that does not fit is dropped and counted. Each connection is
+   * sure of a 2,048th of it in any case.
+   */
   readonly clientQueueBytesTotalMax: number;
-  /** The most bytes held for unfinished frames of all clients together. A connection that needs more is dropped. */
+  /**
+   * The most bytes held for unfinished frames of all clients together. A connection that needs more is dropped. Each is
+   * sure of a 2,048th of it in any case.
+   */
   readonly clientPartialBytesTotalMax: number;
   /** The most connections from keys that are not in the cluster file. Further ones are refused. */
   readonly clientConnectionsMax: number;
@@ -113,6 +119,9 @@ export function resolveLimits(given: Partial<NetworkLimits> = {}): NetworkLimits
   return limits;
 }
 
+/** Each connection is sure of a shared pool divided by this. The default number of connections can overdraw it by half. */
+const SMALL_HOLDERS = 2_048;
+
 /** A shared pool of bytes. */
 export class Budget {
   readonly max: number;
@@ -126,9 +135,12 @@ export class Budget {
     return this.#used;
   }
 
-  /** Reserves `bytes`. Returns false and reserves nothing if the pool has too few left. */
-  take(bytes: number): boolean {
-    if (this.#used + bytes > this.max) return false;
+  /**
+   * Reserves `bytes` for a connection that holds `heldBytes`. Returns false and reserves nothing if the pool has too few
+   * left. A small holder may overdraw the pool, so that a few strangers who fill it shut nobody out.
+   */
+  take(bytes: number, heldBytes: number): boolean {
+    if (this.#used + bytes > this.max && heldBytes + bytes > this.max / SMALL_HOLDERS) return false;
     this.#used += bytes;
     return true;
   }

@@ -82,6 +82,16 @@ describe("queue and reader", () => {
     expect(budget.used).toBe(0);
   });
 
+  it("queue and reader: a connection keeps a little room while a stranger holds the whole shared pool", () => {
+    const budget = new Budget(2 << 20);
+    expect(new WriteQueue(4 << 20, budget).push(new Uint8Array((2 << 20) - 4))).toBe(true);
+    const queue = new WriteQueue(1 << 20, budget);
+    expect([1_020, 1].map((length) => queue.push(new Uint8Array(length)))).toEqual([true, false]);
+    const reader = new FrameReader(1 << 20, budget);
+    reader.push(Uint8Array.of(0, 0, 2, 0, 7), 0, () => true);
+    expect(budget.used).toBeGreaterThan((2 << 20) + 1_024);
+  });
+
   it("queue: gives back a long backlog of empty, small and large frames unchanged", () => {
     const queue = new WriteQueue(1 << 24);
     const lengths = [0, 1, 4_095, 4_096, 70_000, 30, 30];

@@ -80,9 +80,8 @@ export const BUNDLES_AWAITED_TICKS = 3;
 /** The longest wait between two fetches of the same bundles, in status intervals. Each attempt adds one interval. */
 export const FETCH_INTERVALS_MAX = 10;
 /**
- * Connections that receive one client's replies because they have delivered a new bundle or proved its key. A further
- * one replaces the one that did so longest ago. As many again may have repeated a known bundle, and as many again may
- * only have named the client.
+ * Connections that receive one client's replies, for each kind of evidence: a proof of its key, a new bundle, a known
+ * bundle, or only its name. A further one replaces the one with the oldest evidence of its kind, but a name replaces none.
  */
 export const CONNECTIONS_PER_CLIENT_MAX = 8;
 /** Clients served over one connection, as with a gateway. At the bound, the oldest client is forgotten. */

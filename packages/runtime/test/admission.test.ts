@@ -480,15 +480,15 @@ describe("connections of a client", () => {
     const connections = new ClientConnections();
     const all = fill(connections, "proven");
     connections.attach(all[0] as FakeConnection, client, "proven");
-    connections.attach(all[1] as FakeConnection, client, "repeated");
     connections.attach(new FakeConnection("next"), client, "proven");
     expect(labelsOf(connections)).toEqual([...[2, 3, 4, 5, 6, 7, 0].map((i) => `proven ${i}`), "next"]);
   });
 
   test.each([
     ["repeated", ["named"]],
-    ["proven", ["named", "repeated"]],
-    ["named", ["repeated"]],
+    ["first", ["named", "repeated"]],
+    ["proven", ["named", "repeated", "first"]],
+    ["named", ["repeated", "first"]],
   ] as const)("a connection that is %s gets and keeps its place among strangers that are %j", (evidence, others) => {
     const connections = new ClientConnections();
     for (const other of others) fill(connections, other, 20);

@@ -16,13 +16,13 @@ const requestOf = (bundle: Bundle) => ({ type: "request", bundle }) as Input;
 const clientsIn = (inputs: readonly Input[]) => inputs.map((input) => (input as { bundle: Bundle }).bundle.client);
 
 function machine() {
-  const state = { nowMs: 0, mayHold: true, delayed: [] as Digest[] };
+  const state = { nowMs: 0, mayHold: true, heavy: [] as Digest[] };
   const shares = new FairShare({
     parameters: { requestTimeoutTicks: 100 },
     nowMs: () => state.nowMs,
     leads: () => false,
     mayHold: () => state.mayHold,
-    onDelayed: (digest) => state.delayed.push(digest),
+    onHeavy: (digest) => state.heavy.push(digest),
   });
   function execute(bundle: Bundle, ms: number): void {
     shares.stopwatch.lap(0);
@@ -113,19 +113,19 @@ describe("a rest", () => {
     suffer(12, 30);
     const bundle = bundleOf("heavy");
     submit(bundle);
-    expect(state.delayed).toContain(bundle.digest);
+    expect(state.heavy).toContain(bundle.digest);
     state.nowMs += 500;
     expect(clientsIn(release())).toEqual(["heavy"]);
   });
 
   test("is never caused by payers of like weight", () => {
-    const { submit, execute, state } = machine();
+    const { submit, execute, shares } = machine();
     for (let round = 0; round < 100; round++) {
       const bundles = Array.from({ length: 8 }, (_, i) => bundleOf(`payer ${i}`));
       expect(bundles.flatMap(submit)).toHaveLength(8);
       for (const bundle of bundles) execute(bundle, 10);
     }
-    expect(state.delayed).toEqual([]);
+    expect(shares.delayedAgoMs).toBe(Infinity);
   });
 
   test("is never caused by keys that are used only once", () => {
@@ -159,6 +159,22 @@ describe("a held bundle passes", () => {
     state.nowMs += 20;
     expect(clientsIn(release())).toEqual(["heavy"]);
   });
+
+  test.each([{}, { claimsTurn: true }])(
+    "ahead of its payer's line, once a backup has timed it for long (%o)",
+    (more) => {
+      const { shares, state, submit, release } = holding();
+      for (let i = 0; i < 40; i++) submit(bundleOf("heavy", more));
+      const forward = {
+        type: "message",
+        from: 1,
+        message: { type: "forward", bundle: bundleOf("heavy", more) },
+      } as Input;
+      expect(shares.admit(forward)).toBeUndefined();
+      state.nowMs += 4_000;
+      expect(release()).toContain(forward);
+    },
+  );
 
   test("if it is an approved reconfiguration", () => {
     const { shares, held } = holding({ claimsTurn: true });

@@ -138,7 +138,7 @@ function rig(
       nowMs: () => 0,
       leads: () => true,
       mayHold: () => true,
-      onDelayed: () => undefined,
+      onHeavy: () => undefined,
     }),
     counters,
     incidents: new Incidents(() => 0),

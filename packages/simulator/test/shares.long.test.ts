@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { FULL } from "../../../test/support/size.ts";
 import type { Fault } from "../src/costs/faults.ts";
+import { HostileKeys, jobOf } from "../src/costs/hostile-keys.ts";
 import { floodFault } from "../src/costs/hostile-runs.ts";
 import { measureService, type Experiment } from "../src/costs/measure.ts";
 import type { CostReplica } from "../src/costs/replica.ts";
@@ -45,6 +46,26 @@ describe("light clients and heavy ones both keep their share", () => {
     expect(median(kept.map((one) => one.heavy))).toBeGreaterThanOrEqual(0.45);
   });
 
+  test("although a key sends the backups one bundle behind a long line at the primary", async () => {
+    const begin: Fault["begin"] = (replica, world, all) => {
+      if (replica.id > 0) return;
+      const keys = new HostileKeys(world);
+      const send = (to: CostReplica, bundle = keys.sign("key", jobOf(HEAVIEST))) => keys.deliver(to, bundle);
+      // The first bundle makes the key known as heavy.
+      send(replica);
+      replica.process.after(2_000_000, () => {
+        for (let i = 0; i < 63; i++) send(replica);
+        const last = keys.sign("key", jobOf(HEAVIEST));
+        for (const backup of all.slice(1)) send(backup, last);
+      });
+    };
+    const parameters = { proposalDelayTicksMax: 0 };
+    const fault = { strikes: "all", begin } as const;
+    const { viewChanges, replicas } = await run({ load: [LIGHT, heavy(1)], parameters, fault, seconds: 14 });
+    expect(viewChanges).toEqual([]);
+    expect(replicas.flatMap(({ core }) => core.health().reasons)).toEqual([]);
+  });
+
   test("without terms, where a backup deposes a primary that starves a request", async () => {
     const parameters = { proposalDelayTicksMax: 0 };
     await runShares({ distances: 20, heavy: heavy(40), parameters, warmUpSeconds: 20, seconds: 30 });
@@ -53,6 +74,13 @@ describe("light clients and heavy ones both keep their share", () => {
   test.each(FULL ? Array.from({ length: 20 }, (_, i) => i + 1) : [1, 2, 3])("in the drawn run of seed %i", (seed) =>
     runShares(drawShareRun(seed)),
   );
+
+  test("although eight keys with short operations could use up the heavy clients' half", async () => {
+    const load = [heavy(1), LIGHT, { clients: 8, job: { units: 10_000 } }] as const;
+    const { groups } = await run({ load, warmUpSeconds: 6, seconds: 15 });
+    // A ninth of half of the time suffices for an operation every 4.5 s.
+    expect(groups[0].longestMs).toBeLessThan(6_000);
+  });
 
   test("although twelve keys lower their price with cheap operations", async () => {
     const begin = stream(25, (i) => [`key ${(i >> 4) % 12}`, i % 16 < 12 ? { units: 0 } : HEAVIEST]);

@@ -44,23 +44,19 @@ export class Witness {
   }
 
   watch(flight: InFlight): void {
+    if (!flight.broadcast && this.#isProofDue(flight)) {
+      this.#provedAtMs = this.#options.timers.now();
+      this.#copy(flight);
+    }
     if (this.#current !== undefined || flight.broadcast) return;
     const { timers, timeouts } = this.#options;
     const isSampled = this.#random() * this.#bundlesPerBlock < COPIES_PER_BLOCK;
     const pauseMs = Math.max(sendingMs(this.#lastCopy.bytes), isSampled ? 0 : PAUSE_FACTOR_MAX * timeouts.retransmitMs);
     const since = (atMs: number): number => Math.max(0, timers.now() - atMs);
     const waitMs = WAIT_SHARE * timeouts.retransmitMs - since(flight.sentAtMs);
-    const isProof =
-      this.#lastCopy.atMs - this.#provedAtMs >= PROOF_FACTOR * timeouts.retransmitMs && since(flight.sentAtMs) < 1;
-    if (isProof && since(this.#lastCopy.atMs) >= sendingMs(this.#lastCopy.bytes)) {
-      this.#provedAtMs = timers.now();
-      this.#lastCopy = { atMs: timers.now(), bytes: this.#watched.copy(flight) };
-      this.#current = { digest: flight.bundle.digest, timer: undefined };
-      return;
-    }
     const delayMs = Math.min(timeouts.retransmitMaxMs, Math.max(waitMs, pauseMs - since(this.#lastCopy.atMs)));
     const timer = timers.set(Math.max(1, Math.round(delayMs)), () => {
-      if (!flight.broadcast) this.#lastCopy = { atMs: timers.now(), bytes: this.#watched.copy(flight) };
+      if (!flight.broadcast) this.#copy(flight);
     });
     this.#current = { digest: flight.bundle.digest, timer };
   }
@@ -77,7 +73,21 @@ export class Witness {
   }
 
   stop(): void {
-    if (this.#current?.timer !== undefined) this.#options.timers.clear(this.#current.timer);
+    if (this.#current !== undefined) this.#options.timers.clear(this.#current.timer);
     this.#current = undefined;
+  }
+
+  #isProofDue({ sentAtMs }: InFlight): boolean {
+    const { timers, timeouts } = this.#options;
+    const { atMs, bytes } = this.#lastCopy;
+    if (atMs - this.#provedAtMs >= PROOF_FACTOR * timeouts.retransmitMs) {
+      const nowMs = timers.now();
+      return nowMs - sentAtMs <= 1 && nowMs - atMs >= sendingMs(bytes);
+    }
+    return false;
+  }
+
+  #copy(flight: InFlight): void {
+    this.#lastCopy = { atMs: this.#options.timers.now(), bytes: this.#watched.copy(flight) };
   }
 }

@@ -98,7 +98,7 @@ export class FrameReader {
     const needed = this.#received + part.length;
     if (needed > this.#body.length) {
       const capacity = Math.min(this.#header, Math.max(2 * needed, PIECE_BYTES_MIN));
-      if (this.#budget?.take(capacity - this.#body.length) === false) return false;
+      if (this.#budget?.take(capacity - this.#body.length, this.#body.length) === false) return false;
       this.#body = grown(this.#body, this.#received, capacity);
     }
     this.#body.set(part, this.#received);

@@ -56,7 +56,7 @@ export class WriteQueue {
   push(frame: Uint8Array, bulk = false): boolean {
     const bytes = HEADER_BYTES + frame.length;
     if (this.#bytes + bytes > this.bytesMax) return false;
-    if (this.#budget?.take(bytes) === false) return false;
+    if (this.#budget?.take(bytes, this.#bytes) === false) return false;
     this.#bytes += bytes;
     if (bulk) {
       this.#bulk.push(frame);

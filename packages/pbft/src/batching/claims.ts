@@ -4,7 +4,8 @@
  *
  * Clients can claim turns faster than any primary can serve them. Claims therefore wait in a line, without a timer, and
  * each backup holds the primary responsible only for the first in its line. The primary takes one claim at a time from
- * each backup and from its own line. However many claims wait, fewer than n go before the one that a backup has relayed.
+ * each backup and from its own line. However many claims wait here, fewer than n go before the one that a backup has
+ * relayed. The runtime may first let a claim wait for its payer's share.
  */
 import type { Bundle, Digest, ReplicaId } from "@narses/core";
 import { onRequest } from "./request.ts";

@@ -25,7 +25,7 @@ test.each([
   [80, 8],
   [90, 4],
   [99, 1],
-  [100, 0],
+  [100, 1],
 ])("after a request has waited for %i ticks, a backup prepares %i slots", (ticks, count) => {
   expect(propose(censor(budgeted(), ticks), upTo(8))).toEqual(upTo(count));
 });
@@ -56,6 +56,12 @@ test("late in a censoring term, the next slot waits for a tick that shows how lo
   decideSlot(b, 3, 0, 1, A);
   expect(propose(b, [2])).toEqual([]);
   expect(prepared(b.tickAlone())).toEqual([2]);
+});
+
+test("no slot follows once a view that has served something has kept a request waiting for a whole term", () => {
+  const b = budgeted();
+  decideSlot(b, 3, 0, 1, A);
+  expect(propose(censor(b, 100), [2])).toEqual([]);
 });
 
 test("the wait under an earlier primary does not count against its successor", () => {

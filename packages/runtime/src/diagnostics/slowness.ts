@@ -63,7 +63,7 @@ export function watchSlowness(sources: Sources): SlownessWatch {
     const primary = [...(own.length > 0 ? [] : busyPrimary(before, now)), ...slowPrimary(now.engine)];
     const voters = now.claims.length + (now.engine.silence === undefined ? 1 : 0);
     // No primary can serve without a quorum, and a correct one lets debtors wait.
-    const isJudged = voters >= quorum && sources.pending.excusedAgoMs > SAMPLES_KEPT * SAMPLE_MS;
+    const isJudged = voters >= quorum && sources.shares.delayedAgoMs > SAMPLES_KEPT * SAMPLE_MS;
     const slow = [
       ...own,
       ...(isJudged ? primary : []),
@@ -99,7 +99,7 @@ function sampleOf(sources: Sources): Sample {
     syncs: counters.fsyncs,
     syncMs: measures.fsyncSeconds.sum * 1_000,
     executionMs: measures.executionSeconds.sum * 1_000,
-    pendingOldestMs: sources.pending.oldestMs ?? 0,
+    pendingOldestMs: sources.pending.longestWaitMs,
     links: sources.peerStates().filter((link) => peers.some(({ replica }) => replica === link.replica)),
     claims: peers,
   };

@@ -221,7 +221,7 @@ export interface StatusSources {
   readonly diskSpace: Pick<DiskSpace, "status">;
   readonly connections: ClientConnections;
   readonly pending: PendingBundles;
-  readonly shares: Pick<FairShare, "waiting">;
+  readonly shares: Pick<FairShare, "waiting" | "delayedAgoMs">;
   readonly assembly: Pick<Assembly, "waiting" | "bytes">;
   readonly counters: Counters;
   /** The highest slot that the replica's files mentioned when it started. */

@@ -178,7 +178,7 @@ class Gate implements AdmissionControl {
       connections.offence(connection); // The client could otherwise have this bundle judged again and again.
       return unlessUrgent;
     }
-    connections.attach(connection, bundle.client, "proven");
+    connections.attach(connection, bundle.client, "first");
     this.admit(bundle, connection);
     const order = { type: "order", bundle: verified.bundle } as const;
     return isUrgent ? { ...order, isUrgent } : order;
@@ -195,10 +195,10 @@ class Gate implements AdmissionControl {
       : undefined;
   }
 
-  /** Returns the reconfiguration with which a claim begins, if other claims wait and ordering the bundle executes it. */
+  /** Returns the reconfiguration with which a claim begins, if ordering the bundle executes it. */
   #claimedChange(bundle: Bundle): Operation | undefined {
     const { claimsTurn, fifo, ackLow, ridFirst } = bundle;
-    if (claimsTurn !== true || this.#options.pending.claims.size === 0) return undefined;
+    if (claimsTurn !== true) return undefined;
     const access = this.#session(bundle);
     const isNext = access.type === "session" && !allExecuted(access.session, ridFirst, 1);
     const [first] = bundle.operations;

@@ -33,7 +33,6 @@ export class PendingBundles {
   readonly #sinceMs = new Map<Digest, number>();
   /** The bundles that may be waiting for their payer's share. */
   readonly #excused = new Set<Digest>();
-  #excusedAtMs = -Infinity;
   #executedAtMs = -Infinity;
   readonly #bySource = new Map<BundleSource, Held>();
   readonly #sources = new Map<Digest, BundleSource>();
@@ -73,15 +72,15 @@ export class PendingBundles {
     return oldest === undefined ? undefined : this.#nowMs() - oldest;
   }
 
-  /** The time since a bundle was last excused. */
-  get excusedAgoMs(): number {
-    return this.#nowMs() - this.#excusedAtMs;
+  /** How long the oldest bundle has waited for whatever reason, or 0 if none is pending. */
+  get longestWaitMs(): number {
+    for (const sinceMs of this.#sinceMs.values()) return this.#nowMs() - sinceMs;
+    return 0;
   }
 
   /** Records that a pending bundle may have to wait for its payer's share. */
   excuse(digest: Digest): void {
     if (this.has(digest)) this.#excused.add(digest);
-    this.#excusedAtMs = this.#nowMs();
   }
 
   /** Lists up to `max` clients with pending bundles. The client that has waited longest comes first. */

@@ -4,7 +4,7 @@
  * every replica in the control call `session` when it connects. That is how a backup knows where to send its reply.
  *
  * Anybody can name a client, and anybody can repeat a bundle from a block. Each kind of evidence therefore has places of
- * its own, so that connections with weaker evidence can neither displace nor keep out those with stronger evidence.
+ * its own, so that a connection can be displaced or kept out only by others that have the same evidence.
  */
 import type { ClientConnection, ClientId } from "@narses/core";
 import { CLIENT_OFFENCES_MAX, CLIENTS_PER_CONNECTION_MAX, CONNECTIONS_PER_CLIENT_MAX } from "../limits.ts";
@@ -12,10 +12,16 @@ import { CLIENT_OFFENCES_MAX, CLIENTS_PER_CONNECTION_MAX, CONNECTIONS_PER_CLIENT
 /**
  * - "named": the connection has named the client.
  * - "repeated": it has delivered a bundle of the client that this replica knew already.
- * - "proven": it has delivered a new bundle with a valid signature, or has proved the client's key.
+ * - "first": it has delivered a new bundle with a valid signature. A faulty replica can do that too.
+ * - "proven": it has proved the client's key.
  */
-export type Evidence = "named" | "repeated" | "proven";
-const STRENGTH: Readonly<Record<Evidence, number>> = { named: 0, repeated: 1, proven: 2 };
+export type Evidence = "named" | "repeated" | "first" | "proven";
+
+/** A connection has one place for each kind of evidence that it has given, and gets replies while it has any. */
+interface Place {
+  readonly connection: ClientConnection;
+  readonly evidence: Evidence;
+}
 
 interface State {
   readonly clients: Set<ClientId>;
@@ -24,7 +30,8 @@ interface State {
 
 export class ClientConnections {
   readonly #onOffence: (connection: ClientConnection) => void;
-  readonly #byClient = new Map<ClientId, Map<ClientConnection, Evidence>>();
+  /** Each client's places, in the order in which they were last used. */
+  readonly #byClient = new Map<ClientId, Place[]>();
   readonly #byConnection = new Map<ClientConnection, State>();
 
   constructor(onOffence: (connection: ClientConnection) => void = () => undefined) {
@@ -36,25 +43,22 @@ export class ClientConnections {
   }
 
   of(client: ClientId): readonly ClientConnection[] {
-    return [...(this.#byClient.get(client)?.keys() ?? [])];
+    return [...new Set(this.#byClient.get(client)?.map(({ connection }) => connection))];
   }
 
   /** If the places for this evidence are taken, the one that was used longest ago is freed. A name frees none. */
   attach(connection: ClientConnection, client: ClientId, evidence: Evidence): void {
-    const connections = this.#byClient.get(client) ?? new Map<ClientConnection, Evidence>();
-    const before = connections.get(connection);
-    if (before !== undefined && STRENGTH[before] > STRENGTH[evidence]) return;
-    if (before !== evidence) {
-      const rivals = [...connections].filter(([, other]) => other === evidence).map(([rival]) => rival);
-      const oldest = rivals.length < CONNECTIONS_PER_CLIENT_MAX ? undefined : rivals[0];
-      if (oldest !== undefined && evidence === "named") return;
-      if (oldest !== undefined) this.#detach(oldest, client);
-    }
-    // The map stays ordered by each connection's last evidence.
-    connections.delete(connection);
-    connections.set(connection, evidence);
-    if (before !== undefined) return;
-    this.#byClient.set(client, connections);
+    const places = this.#byClient.get(client) ?? [];
+    const last = places.at(-1);
+    if (last?.connection === connection && last.evidence === evidence) return;
+    const rivals = places.filter((place) => place.evidence === evidence);
+    const own = rivals.find((place) => place.connection === connection);
+    const freed = own ?? (rivals.length < CONNECTIONS_PER_CLIENT_MAX ? undefined : rivals[0]);
+    if (freed !== undefined && evidence === "named") return;
+    const kept = [...places.filter((place) => place !== freed), { connection, evidence }];
+    this.#byClient.set(client, kept);
+    if (freed !== undefined && !kept.some((place) => place.connection === freed.connection))
+      this.#byConnection.get(freed.connection)?.clients.delete(client);
     const { clients } = this.#state(connection);
     clients.add(client);
     if (clients.size > CLIENTS_PER_CONNECTION_MAX) for (const first of clients) return this.#detach(connection, first);
@@ -84,9 +88,9 @@ export class ClientConnections {
   }
 
   #detach(connection: ClientConnection, client: ClientId): void {
-    const connections = this.#byClient.get(client);
-    connections?.delete(connection);
-    if (connections?.size === 0) this.#byClient.delete(client);
+    const kept = this.#byClient.get(client)?.filter((place) => place.connection !== connection) ?? [];
+    if (kept.length === 0) this.#byClient.delete(client);
+    else this.#byClient.set(client, kept);
     this.#byConnection.get(connection)?.clients.delete(client);
   }
 }

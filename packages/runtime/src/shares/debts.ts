@@ -87,14 +87,22 @@ export class Debts {
     if (this.isInDebt(account) && this.#debtors.size < DEBTORS_MAX) this.#debtors.add(account);
   }
 
-  /** Lets time pass. */
-  repay(elapsedMs: number): void {
-    this.#repaidMs += elapsedMs / (2 * Math.max(1, this.#debtors.size));
+  /**
+   * Lets time pass. `waiting` payers have no debt, but wait with a long bundle. They have a part too, because the debtors
+   * could otherwise use up the whole half.
+   */
+  repay(elapsedMs: number, waiting: number): void {
+    this.#repaidMs += elapsedMs / (2 * Math.min(DEBTORS_MAX, Math.max(1, this.#debtors.size + waiting)));
     for (const account of this.#debtors) if (!this.isInDebt(account)) this.#debtors.delete(account);
   }
 
-  /** Lowers all debts by that of this account. Call it when the account is served although it is in debt. */
-  forgiveUpTo({ dueMs }: Account): void {
-    this.#repaidMs = Math.max(this.#repaidMs, dueMs);
+  /**
+   * Charges for a bundle whose turn has come. All debts first fall by that of its payer. What the others were repaid
+   * while it waited without a debt counts in its favour, or payers of long bundles would get less than their share.
+   */
+  chargeInTurn(account: Account, ms: number): void {
+    const creditMs = Math.max(0, this.#repaidMs - account.dueMs);
+    this.#repaidMs = Math.max(this.#repaidMs, account.dueMs);
+    this.charge(account, Math.max(0, ms - creditMs));
   }
 }

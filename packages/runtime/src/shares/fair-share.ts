@@ -3,7 +3,7 @@
  * It stands between admission and the engine. No result depends on it, so the replicas need not agree on it.
  *
  * A short bundle of a payer without debt passes at once. Every other bundle is heavy, and waits until pace.ts has room.
- * The one that a fair machine would finish first then goes first. A payer's bundles stay in order.
+ * The one that a fair machine would finish first then goes first. A payer's bundles stay in order, unless they are overdue.
  *
  * Invariant: every ticket belongs to a pending bundle, so the limits on pending bundles bound this part too.
  */
@@ -20,11 +20,12 @@ const SHORT_MS = 25;
 const FREE_MS = 1;
 /** Nothing is held unless two payers have had bundles within this time. A long bundle is remembered as long. */
 const RECENT_MS = 60_000;
-/** These four are in request timeouts. A claim of a turn is predicted to use a whole budget of work. */
+/** These five are in request timeouts. A claim of a turn is predicted to use a whole budget of work. */
 const CLAIM = 0.25;
 const PREDICTION_MAX = 0.5;
 const DEBT_MAX = 2;
 const OVERDUE = 1;
+const LONG_OVERDUE = 4;
 /** The most operations that pass together because they are overdue. */
 const OVERDUE_OPERATIONS_MAX = 512;
 
@@ -34,8 +35,8 @@ export interface FairShareOptions {
   readonly leads: () => boolean;
   /** Returns false while the peers would take a held bundle for a fault of this replica. */
   readonly mayHold: () => boolean;
-  /** Called for a bundle whose wait may be due to its payer's debt. */
-  readonly onDelayed: (digest: Digest) => void;
+  /** Called for a bundle that this replica or the primary may hold back. */
+  readonly onHeavy: (digest: Digest) => void;
 }
 
 /** A payer whose bundles wait for its share. */
@@ -57,6 +58,8 @@ interface Ticket {
   /** Why the bundle has passed. */
   way: "held" | "light" | "heavy" | "overdue";
   chargedMs: number;
+  /** True if a peer has sent the bundle, and so probably times it. */
+  isRelayed: boolean;
 }
 
 interface Line {
@@ -89,6 +92,9 @@ export class FairShare {
   #lastPayer: ClientId | undefined;
   #sharedMs = -Infinity;
   #nextOverdueMs = 0;
+  #overdueClaimMs = -Infinity;
+  #delayedMs = -Infinity;
+  #waitingWithoutDebt = 0;
 
   constructor(options: FairShareOptions) {
     this.#options = options;
@@ -109,6 +115,11 @@ export class FairShare {
     return this.#pace.openMs > SHORT_MS;
   }
 
+  /** The time since this replica last held a bundle back, or found contention. */
+  get delayedAgoMs(): number {
+    return this.#options.nowMs() - this.#delayedMs;
+  }
+
   /** Takes an input for the engine, and returns it unless it carries a bundle that must wait. */
   admit(input: Input): Input | undefined {
     const bundle = bundleIn(input);
@@ -118,7 +129,11 @@ export class FairShare {
       this.forget([bundle.digest]);
       return input;
     }
-    if (known !== undefined) return known.way === "held" ? undefined : input;
+    const isRelayed = input.type === "message";
+    if (known !== undefined) {
+      known.isRelayed ||= isRelayed;
+      return known.way === "held" ? undefined : input;
+    }
 
     const nowMs = this.#options.nowMs();
     const account = this.#accountOf(bundle, nowMs);
@@ -129,17 +144,20 @@ export class FairShare {
     const ownMs = Math.max(predictedMs, account.usualMs);
     const isLightPayer = ownMs <= SHORT_MS && this.#debts.owedBy(account) <= SHORT_MS;
     const mark = isLightPayer ? this.#contention.mark(ownMs, nowMs) : undefined;
-    const ticket: Ticket = { bundle, input, account, sinceMs: nowMs, mark, way: "held", chargedMs: 0 };
+    const ticket: Ticket = { bundle, input, account, sinceMs: nowMs, mark, way: "held", chargedMs: 0, isRelayed };
     this.#tickets.set(bundle.digest, ticket);
-    if (line === undefined && this.#isLight(ticket)) return this.#pass(ticket, "light");
+    const isLight = line === undefined && this.#isLight(ticket);
+    // The primary may have a long line of this payer, although this replica has none.
+    if (!isLight || nowMs - account.longAtMs < RECENT_MS) this.#options.onHeavy(bundle.digest);
+    if (isLight) return this.#pass(ticket, "light");
     if (line !== undefined) line.tickets.add(ticket);
     else this.#beginLine(ticket);
-    if (!this.#hasRoom || this.#isContended) this.#options.onDelayed(bundle.digest);
     return undefined;
   }
 
   /** Returns the held inputs that the engine gets in this turn. */
   release(): readonly Input[] {
+    this.#waitingWithoutDebt = 0;
     if (this.#lines.size === 0) return [];
     this.#advance(this.#options.nowMs());
     const inputs: Input[] = [];
@@ -150,7 +168,10 @@ export class FairShare {
         inputs.push(this.#pass(ticket, "light"));
       }
     }
-    return [...inputs, ...this.#releaseHeavy(), ...this.#releaseOverdue()];
+    const released = [...inputs, ...this.#releaseHeavy(), ...this.#releaseOverdue()];
+    for (const { account } of this.#lines.values()) if (!this.#debts.isInDebt(account)) this.#waitingWithoutDebt++;
+    if (this.#lines.size > 0 || this.#isContended) this.#delayedMs = this.#atMs;
+    return released;
   }
 
   /** Charges the payers of a slot, and corrects the predictions. Every replica does so, so debts outlast a term. */
@@ -169,7 +190,7 @@ export class FairShare {
       if (wasHeavy || (isInDebt && account.hasOwed)) charges.push(ms);
       account.hasOwed ||= isInDebt;
     }
-    for (const ms of charges) this.#pace.use(ms);
+    for (const ms of charges) this.#pace.use(Math.max(0, ms - FREE_MS));
     this.#contention.worked(charges, nowMs);
     this.#advance(nowMs);
     for (const [account, { mark }] of parts)
@@ -213,7 +234,7 @@ export class FairShare {
     const elapsedMs = untilMs - this.#atMs;
     if (elapsedMs <= 0) return;
     this.#atMs = untilMs;
-    this.#debts.repay(elapsedMs);
+    this.#debts.repay(elapsedMs, this.#waitingWithoutDebt);
     this.#pace.advance(elapsedMs, this.#freeMs, this.#isContended);
   }
 
@@ -248,7 +269,6 @@ export class FairShare {
     const inputs: Input[] = [];
     while (this.#lines.size > 0 && this.#hasRoom) {
       const ticket = this.#fairest();
-      this.#debts.forgiveUpTo(ticket.account);
       inputs.push(this.#pass(ticket, "heavy"));
       // The bundles of a turn share a block, whose budget would defer a second one of this size.
       if (ticket.chargedMs > (CLAIM * this.#timeoutMs) / 2) break;
@@ -265,22 +285,35 @@ export class FairShare {
   /**
    * Passes one bundle of each payer that has not been served for a request timeout. However many keys are in debt, a
    * modest client then waits little longer than without shares. These bundles share a block, so its budget bounds
-   * their work, and the cheapest go first. A claim would take a block of its own, and so it keeps waiting.
+   * their work, and the cheapest go first. Each claim takes a block of its own, so only one passes, and only after a
+   * long wait. After as long, a relayed bundle overtakes its payer's line, before a backup takes the wait for starvation.
    */
   #releaseOverdue(): readonly Input[] {
     if (this.#atMs < this.#nextOverdueMs) return [];
-    const overdue = [...this.#lines.values()]
-      .filter(({ servedMs }) => this.#atMs - servedMs >= OVERDUE * this.#timeoutMs)
-      .flatMap(({ tickets }) => [...tickets].find(({ bundle }) => bundle.claimsTurn !== true) ?? [])
+    const hasWaited = (sinceMs: number, timeouts: number): boolean =>
+      this.#atMs - sinceMs >= timeouts * this.#timeoutMs;
+    const isClaim = ({ bundle }: Ticket): boolean => bundle.claimsTurn === true;
+    const lines = [...this.#lines.values()];
+    const old = lines
+      .flatMap(({ tickets }) => [...tickets].filter(({ sinceMs }) => hasWaited(sinceMs, LONG_OVERDUE)))
+      .sort((a, b) => Number(b.isRelayed) - Number(a.isRelayed) || a.sinceMs - b.sinceMs);
+    const firsts = lines
+      .filter(({ servedMs }) => hasWaited(servedMs, OVERDUE))
+      .flatMap(({ tickets }) => [...tickets].find((ticket) => !isClaim(ticket)) ?? [])
       .sort((a, b) => this.#predict(a.account, a.bundle) - this.#predict(b.account, b.bundle));
+    const relayed = old.filter((ticket) => ticket.isRelayed && !isClaim(ticket));
+    const claim = hasWaited(this.#overdueClaimMs, LONG_OVERDUE / 2) ? old.find(isClaim) : undefined;
+    if (claim !== undefined) this.#overdueClaimMs = this.#atMs;
     const inputs: Input[] = [];
     let operations = 0;
-    for (const ticket of overdue) {
+    // One of each kind comes first, so that no kind can crowd out another.
+    for (const ticket of new Set([firsts[0], relayed[0], claim, ...firsts, ...relayed])) {
+      if (ticket === undefined) continue;
       if (operations >= OVERDUE_OPERATIONS_MAX) break;
       operations += ticket.bundle.operationCount;
       inputs.push(this.#pass(ticket, "overdue"));
     }
-    this.#nextOverdueMs = this.#atMs + (inputs.length > 0 ? OVERDUE * this.#timeoutMs : TICK_MS);
+    this.#nextOverdueMs = this.#atMs + (inputs.length > (claim === undefined ? 0 : 1) ? OVERDUE * this.#timeoutMs : TICK_MS);
     return inputs;
   }
 
@@ -292,8 +325,12 @@ export class FairShare {
     ticket.way = way;
     // Most overdue bundles will be deferred, and take next to no time.
     ticket.chargedMs = way === "overdue" ? 0 : predictedMs;
-    this.#debts.charge(account, ticket.chargedMs);
-    if (way === "heavy") this.#pace.open(bundle.digest, predictedMs, this.#freeMs);
+    if (way === "heavy") {
+      this.#debts.chargeInTurn(account, predictedMs);
+      this.#pace.open(bundle.digest, predictedMs, this.#freeMs);
+    } else {
+      this.#debts.charge(account, ticket.chargedMs);
+    }
     return withLength(ticket.input, predictedMs);
   }
 
@@ -329,7 +366,7 @@ export class FairShare {
       part.wasHeavy ||= ticket !== undefined && ticket.way !== "light";
       part.mark ??= ticket?.mark;
       // Overdue bundles pass even during a rest, so they must not take more than a third of the clock.
-      if (ticket?.way === "overdue") this.#nextOverdueMs += 2 * ms;
+      if (ticket?.way === "overdue" && bundle.claimsTurn !== true) this.#nextOverdueMs += 2 * ms;
     }
     return parts;
   }

@@ -209,7 +209,7 @@ function sharesOf({ parts, view, nowMs }: Ordering, pending: PendingBundles): Fa
     leads: () => primaryOf(view.current, cluster.replicas.length) === self,
     // More than f older replicas could depose a primary that holds bundles. Fewer may be lying about their release.
     mayHold: () => olderPeers() <= cluster.f,
-    onDelayed: (digest) => pending.excuse(digest),
+    onHeavy: (digest) => pending.excuse(digest),
   });
 }
 
