@@ -313,7 +313,8 @@ export class FairShare {
       operations += ticket.bundle.operationCount;
       inputs.push(this.#pass(ticket, "overdue"));
     }
-    this.#nextOverdueMs = this.#atMs + (inputs.length > (claim === undefined ? 0 : 1) ? OVERDUE * this.#timeoutMs : TICK_MS);
+    this.#nextOverdueMs =
+      this.#atMs + (inputs.length > (claim === undefined ? 0 : 1) ? OVERDUE * this.#timeoutMs : TICK_MS);
     return inputs;
   }
 
