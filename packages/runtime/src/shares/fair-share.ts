@@ -26,6 +26,11 @@ const PREDICTION_MAX = 0.5;
 const DEBT_MAX = 2;
 const OVERDUE = 1;
 const LONG_OVERDUE = 4;
+/**
+ * The engine is told of a bundle that is predicted to take more request timeouts than this. That can cost a message, so
+ * it follows the timeout: a cluster that expects long operations, or a slow machine, must not pay for short ones.
+ */
+const LONG = 1 / 40;
 /** The most operations that pass together because they are overdue. */
 const OVERDUE_OPERATIONS_MAX = 512;
 
@@ -139,7 +144,7 @@ export class FairShare {
     const account = this.#accountOf(bundle, nowMs);
     const predictedMs = this.#predict(account, bundle);
     const line = this.#lines.get(account.payer);
-    if (line === undefined && nowMs - this.#sharedMs >= RECENT_MS) return withLength(input, predictedMs);
+    if (line === undefined && nowMs - this.#sharedMs >= RECENT_MS) return this.#withLength(input, predictedMs);
     this.#advance(nowMs);
     const ownMs = Math.max(predictedMs, account.usualMs);
     const isLightPayer = ownMs <= SHORT_MS && this.#debts.owedBy(account) <= SHORT_MS;
@@ -332,7 +337,11 @@ export class FairShare {
     } else {
       this.#debts.charge(account, ticket.chargedMs);
     }
-    return withLength(ticket.input, predictedMs);
+    return this.#withLength(ticket.input, predictedMs);
+  }
+
+  #withLength(input: Input, predictedMs: number): Input {
+    return input.type === "request" && predictedMs > LONG * this.#timeoutMs ? { ...input, isLong: true } : input;
   }
 
   #leaveLine(ticket: Ticket): Line | undefined {
@@ -377,9 +386,6 @@ function bundleIn(input: Input): Bundle | undefined {
   if (input.type === "request") return input.bundle;
   return input.type === "message" && input.message.type === "forward" ? input.message.bundle : undefined;
 }
-
-const withLength = (input: Input, predictedMs: number): Input =>
-  input.type === "request" && predictedMs > SHORT_MS ? { ...input, isLong: true } : input;
 
 /** A line is never empty. */
 const firstOf = (tickets: ReadonlySet<Ticket>): Ticket => tickets.values().next().value as Ticket;
