@@ -40,3 +40,8 @@ test.each(["parts", "floods"] as const)("a primary that %s keeps no request wait
   expect(groups[0].longestMs).toBeGreaterThan(9_000);
   expect(groups[0].longestMs).toBeLessThan(12_000);
 });
+
+test("the oracle finds the gap that the manual names: a party loads a slower replica, and then withholds its votes", async () => {
+  const run = runTerms({ ...drawTermRun(17), slowness: [1, 1.5, 1, 1], seconds: 70 });
+  await expect(run).rejects.toThrow(/views 1, 5, 6\b.* were cut short/);
+});

@@ -53,7 +53,8 @@ export function drawTermRun(seed: number | string): TermRun {
   return {
     seed,
     n,
-    slowness: Array.from({ length: n }, () => (random.chance(1 / 3) ? SLOWER : 1)),
+    // The manual names the gap: work that a slower replica must catch up on can break the bound.
+    slowness: Array.from({ length: n }, () => (random.chance(1 / 3) && !leavesWork(inOffice) ? SLOWER : 1)),
     protocol: random.pick(["pbft", "linear"] as const),
     distances: random.pick([50, "world"] as const),
     load: [{ clients: 2 }],
