@@ -26,13 +26,17 @@ test("no combination of one party's tactics breaks the bound of the terms", { ti
 
 const PARTY = { n: 4, load: [{ clients: 2 }], distances: 20, strikes: "primary", outOfOffice: ["blames"] } as const;
 
+function correctShareOf(terms: readonly { view: number; lengthMs: number }[]): number {
+  const timeOf = (chosen: typeof terms) => chosen.reduce((sum, { lengthMs }) => sum + lengthMs, 0);
+  return timeOf(terms.filter(({ view }) => view % 4 !== 0)) / timeOf(terms);
+}
+
 test("a party that gets its slower successor skipped cannot cut another term short as well", async () => {
   const { terms } = await runTerms({ ...PARTY, inOffice: "races", slowness: [1, 1.5, 1, 1], seconds: 96 });
   const cycles = terms.filter(({ view }) => view >= 4 && view < 12);
   // The attack must have worked, or the share would prove nothing.
   expect(cycles.map(({ view }) => view)).toEqual([4, 6, 7, 8, 10, 11]);
-  const timeOf = (chosen: typeof terms) => chosen.reduce((sum, { lengthMs }) => sum + lengthMs, 0);
-  expect(timeOf(cycles.filter(({ view }) => view % 4 !== 0)) / timeOf(cycles)).toBeGreaterThanOrEqual(0.63);
+  expect(correctShareOf(cycles)).toBeGreaterThanOrEqual(0.63);
 });
 
 test.each(["parts", "floods"] as const)("a primary that %s keeps no request waiting for 12 s", async (inOffice) => {
@@ -41,7 +45,21 @@ test.each(["parts", "floods"] as const)("a primary that %s keeps no request wait
   expect(groups[0].longestMs).toBeLessThan(12_000);
 });
 
-test("the oracle finds the gap that the manual names: a party loads a slower replica, and then withholds its votes", async () => {
-  const run = runTerms({ ...drawTermRun(17), slowness: [1, 1.5, 1, 1], seconds: 70 });
-  await expect(run).rejects.toThrow(/views 1, 5, 6\b.* were cut short/);
-});
+test.each([1, 2, 3])(
+  "a party that loads the slower replica %i, and then withholds its votes, takes one term",
+  async (slower) => {
+    const slowness = [0, 1, 2, 3].map((id) => (id === slower ? 1.5 : 1));
+    const outOfOffice = ["frames", "abstains"] as const;
+    const { terms, groups } = await runTerms({
+      ...PARTY,
+      inOffice: "floods",
+      outOfOffice,
+      distances: 50,
+      slowness,
+      seconds: 80,
+    });
+    // Only the backlog of the slower replica lets a request wait that long.
+    expect(groups[0].longestMs).toBeGreaterThan(11_500);
+    expect(correctShareOf(terms.filter(({ view }) => view >= 4 && view < 8))).toBeGreaterThanOrEqual(0.63);
+  },
+);

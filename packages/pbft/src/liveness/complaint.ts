@@ -20,6 +20,7 @@ import type { ReplicaId, Status } from "@narses/core";
 import { sendStatus } from "../position.ts";
 import type { Complaint, Peer, Suspicion, ViewRequest } from "../state/types.ts";
 import { primary, type Replica, strong, weak } from "../state/state.ts";
+import { backlogTick } from "./backlog.ts";
 import { nextView } from "./successor.ts";
 import { adjustBackoff, suspicion } from "./suspicion.ts";
 import { hasTerms } from "../state/term-length.ts";
@@ -100,6 +101,7 @@ export function hasResigned(r: Replica): boolean {
 export function complaintTick(r: Replica): void {
   const { watch } = r;
   const held = watch.complaint;
+  backlogTick(r);
   const suspected = resignation(r) ?? suspicion(r) ?? rotation(whyTermIsOver(r));
   if (suspected !== undefined) watch.complaint = { ...suspected, about: primary(r), tick: r.tick };
   else
@@ -131,7 +133,7 @@ function complaintForPeer(r: Replica): Complaint | undefined {
     if (viewRequest === undefined || viewRequest.kind === "other" || viewRequest.kind === "replace") continue;
     if (viewRequest.kind === "primary" && hasTerms(r) && isVoting(r, id)) continue;
     const waitTicks = (rotatesIdly(r) ? IDLE_HELP_TIMEOUTS : HELP_TIMEOUTS) * r.config.parameters.requestTimeoutTicks;
-    if (r.tick - viewRequest.sinceTick < waitTicks || !mayEndTerm(r)) continue;
+    if (r.tick - viewRequest.sinceTick < waitTicks || !mayEndTerm(r, id)) continue;
     const withAmnesia = [...r.peers.values()].filter((other) => viewRequestOf(r, other)?.kind === "amnesia");
     if (r.peers.size + 1 - withAmnesia.length < strong(r)) return undefined;
     return {

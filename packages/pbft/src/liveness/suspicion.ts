@@ -4,7 +4,8 @@
  * slow or far away.
  *
  * Let k be the backoff exponent and T = `requestTimeoutTicks`·2^k. A backup suspects a primary that:
- * - leaves a waiting bundle or a proposed slot unexecuted: after T, if nothing was executed for that long.
+ * - leaves a waiting bundle or a proposed slot unexecuted: after T, if nothing was executed for that long. It gets
+ *   most of a term while the cluster may be waiting for a slower machine (backlog.ts).
  * - does not supply the decisions up to the base of its NEW-VIEW: after T.
  * - is unreachable while something waits, or while the others make progress: after `disconnectTimeoutTicks`·2^k.
  * - proposes nothing while the application has work due (application-timers.ts): T after the work is due on every clock.
@@ -20,10 +21,13 @@ import { isHalfFull } from "../batching/heartbeat.ts";
 import { isPrimary, lacksBase, lowWatermark, primary, type Replica } from "../state/state.ts";
 import { lengthen, scaled, shorten } from "../state/synchroniser.ts";
 import { hasTerms, termTicks } from "../state/term-length.ts";
+import { waitsForBacklog } from "./backlog.ts";
 import { freshTerm } from "./term.ts";
 
 /** The number of empty batches, beyond two per heartbeat interval, that are tolerated as jitter. */
 const IDLE_BURST_MAX = 8;
+/** The part of a term for which a backlog excuses a primary. The rest is for a late NEW-VIEW. */
+const BACKLOG_SHARE = 0.8;
 
 /** Creates the `Watch` for a view that begins. `settled` is the view's max-s. */
 export const freshWatch = (at: {
@@ -36,6 +40,7 @@ export const freshWatch = (at: {
   enteredTick: at.tick,
   progressTick: at.tick,
   progressed: false,
+  hasMetBacklog: false,
   commitTicks: 0,
   statusTick: at.tick,
   largeRelayTick: at.tick,
@@ -116,7 +121,9 @@ function overdue(r: Replica): Suspicion | undefined {
     const reason = `primary ${primary(r)} left a request unexecuted for ${age} ticks`;
     // Without terms, nothing else ends the view of a primary that serves only some clients.
     const isStarved = !hasTerms(r) && age >= scaled(r, termTicks(r));
-    if (isStarved || r.tick - r.watch.progressTick >= timeout) return { code: "REQUEST_LATE", reason, wasted: true };
+    const isExcused = hasTerms(r) && age < BACKLOG_SHARE * scaled(r, termTicks(r)) && waitsForBacklog(r);
+    const isStalled = r.tick - r.watch.progressTick >= timeout && !isExcused;
+    if (isStarved || isStalled) return { code: "REQUEST_LATE", reason, wasted: true };
   }
   const peer = r.peers.get(primary(r));
   if (peer?.connected !== false) return undefined;

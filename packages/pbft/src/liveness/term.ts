@@ -5,12 +5,13 @@
  *
  * A term goes by the clock, because a replica loses ticks while it executes expensive blocks.
  */
-import type { EngineStatus, View } from "@narses/core";
+import type { EngineStatus, ReplicaId, View } from "@narses/core";
 import { primaryOf, TICK_MS, view as toView } from "@narses/core";
 import type { Term } from "../state/types.ts";
 import { isPrimary, n, primary, type Replica } from "../state/state.ts";
 import { scaled } from "../state/synchroniser.ts";
 import { hasTerms, termTicks } from "../state/term-length.ts";
+import { hasBackupBacklog } from "./backlog.ts";
 
 /** The replicas begin a term at slightly different times, so this share of it counts as a whole one. */
 const WHOLE_SHARE = 0.9;
@@ -103,12 +104,15 @@ function missedTerms(r: Replica): number {
   return missed;
 }
 
-/** Returns whether the current view can end now without becoming the (f + 1)-th short one of its cycle. */
-export function mayEndTerm(r: Replica): boolean {
+/**
+ * Returns whether the current view can end now without becoming the (f + 1)-th short one of its cycle. A backup with a
+ * backlog counts too, because it may miss its term. `asker` is the peer for whose sake the view would end.
+ */
+export function mayEndTerm(r: Replica, asker?: ReplicaId): boolean {
   const termMs = termTicks(r) * TICK_MS;
   if (r.watch.term.lateMs + r.watch.term.lengthMs >= scaled(r, termMs)) return true;
   const short = lastCycle(r).filter((term) => term.lateMs + term.lengthMs < WHOLE_SHARE * termMs);
-  return short.length + missedTerms(r) < r.config.quorums.f;
+  return short.length + missedTerms(r) + Number(hasBackupBacklog(r, asker)) < r.config.quorums.f;
 }
 
 /** Returns why the term is over, or undefined. A primary asks for the end of its own term too. */

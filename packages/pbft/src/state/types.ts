@@ -203,6 +203,8 @@ export interface Watch {
   progressTick: number;
   /** Whether this view has executed a slot that it proposed itself. */
   progressed: boolean;
+  /** The view has stood still while a backup lacked the slots of earlier views. */
+  hasMetBacklog: boolean;
   /** The smoothed ticks from proposal to execution. It is only reported. */
   commitTicks: number;
   /** The tick of the last periodic STATUS that was sent. */

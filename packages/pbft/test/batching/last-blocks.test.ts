@@ -51,6 +51,22 @@ test("a withheld PREPARE follows once the earlier slots have executed", () => {
   expect(prepared(b.executed(1))).toEqual([5]);
 });
 
+test("a tick does not release a PREPARE that still outlasts the term", () => {
+  const b = censor(budgeted(), 90);
+  expect(propose(b, upTo(8))).toEqual(upTo(4));
+  expect(prepared(b.tickAlone())).toEqual([]);
+});
+
+test("without a budget, a backup prepares the later slots also after a whole term", () => {
+  const b = budgeted({ workMax: 0 });
+  b.tickAlone();
+  for (const seq of upTo(26)) {
+    executeTo(b, seq);
+    b.tickAlone(5);
+  }
+  expect(propose(b, [27, 28])).toEqual([27, 28]);
+});
+
 test("late in a censoring term, the next slot waits for a tick that shows how long the last one took", () => {
   const b = censor(budgeted(), 85);
   decideSlot(b, 3, 0, 1, A);

@@ -8,6 +8,7 @@ import {
   complaintOf,
   configOf,
   decideSlot,
+  prepare,
   prePrepare,
   recoveredOf,
   statusOf,
@@ -97,6 +98,17 @@ describe("a backup complains on behalf of a lone peer", () => {
     pass(b, ticks);
     enter(b, 1);
     expect(helpsAfter(b, 20)).toBe(helps);
+  });
+
+  test("but not while that peer votes", () => {
+    const b = backup();
+    pass(b, TERM_TICKS);
+    enter(b, 1);
+    b.from(2, complaintOf(1, 1));
+    b.tickAlone(15);
+    b.from(2, prepare(2, 1, 1, A.digest));
+    expect(helpsAfter(b, 5)).toBe(false);
+    expect(helpsAfter(b, 5)).toBe(true);
   });
 
   test.each([

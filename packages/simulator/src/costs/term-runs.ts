@@ -53,8 +53,7 @@ export function drawTermRun(seed: number | string): TermRun {
   return {
     seed,
     n,
-    // The manual names the gap: work that a slower replica must catch up on can break the bound.
-    slowness: Array.from({ length: n }, () => (random.chance(1 / 3) && !leavesWork(inOffice) ? SLOWER : 1)),
+    slowness: Array.from({ length: n }, () => (random.chance(1 / 3) ? SLOWER : 1)),
     protocol: random.pick(["pbft", "linear"] as const),
     distances: random.pick([50, "world"] as const),
     load: [{ clients: 2 }],
@@ -66,7 +65,7 @@ export function drawTermRun(seed: number | string): TermRun {
   };
 }
 
-/** `leftMs` is the time that the party's last block may add to its term. */
+/** `leftMs` is the time that the party's last block, or a slower machine's backlog, may add to its term. */
 function lengthBreach({ groups, terms }: Measurement, leftMs: number): string | undefined {
   const long = terms.find(({ lengthMs }) => lengthMs > TERM_MS + leftMs + CHANGE_MS);
   if (long !== undefined) return `view ${long.view} has lasted ${Math.round(long.lengthMs)} ms`;
@@ -96,7 +95,8 @@ export async function runTerms({ strikes, inOffice, outOfOffice, ...setting }: T
   const chosen = outOfOffice.map((name) => OUT_OF_OFFICE[name]);
   const begin = tactics.together(tactics.cling, IN_OFFICE[inOffice], ...chosen);
   const measured = await measureService({ ...setting, fault: { strikes, begin } });
-  const leftMs = leavesWork(inOffice) ? BLOCK_MS * Math.max(1, ...(setting.slowness ?? [])) : 0;
+  const slowest = Math.max(1, ...(setting.slowness ?? []));
+  const leftMs = leavesWork(inOffice) ? Math.max(slowest * BLOCK_MS, (slowest - 1) * TERM_MS) : 0;
   const breach = lengthBreach(measured, leftMs) ?? allowanceBreach(measured, leavesWork(inOffice));
   if (breach !== undefined) throw new Violation("liveness", "terms", breach);
   return measured;
