@@ -13,8 +13,7 @@ import type { Peer } from "../state/types.ts";
 /** A machine that executes its backlog still reports between two blocks. One that has been silent for longer may hang. */
 const SILENCE_TIMEOUTS = 5;
 
-const hasBacklog = (r: Replica, peer: Peer | undefined): boolean =>
-  peer !== undefined &&
+const hasBacklog = (r: Replica, peer: Peer): boolean =>
   peer.claimedExecuted < r.newViewMaxSeq &&
   r.tick - peer.claimedTick < SILENCE_TIMEOUTS * r.config.parameters.requestTimeoutTicks;
 
@@ -26,7 +25,7 @@ export const hasBackupBacklog = (r: Replica, except?: ReplicaId): boolean =>
 export function waitsForBacklog(r: Replica): boolean {
   const next = r.slots.get(seqNum(r.executed + 1));
   const isOwn = next?.committed !== undefined && r.executed < r.newViewMaxSeq;
-  if (isOwn || hasBacklog(r, r.peers.get(primary(r)))) return true;
+  if (isOwn || [...r.peers].some(([id, peer]) => id === primary(r) && hasBacklog(r, peer))) return true;
   return next?.proposal?.view === r.view && r.watch.hasMetBacklog;
 }
 
