@@ -130,7 +130,9 @@ export interface Replica extends Synchroniser {
   /** The latest terms that have ended, oldest first. */
   terms: readonly Term[];
   /** Set if this replica last left a view for a rotation. `view` is the one that it asked for. */
-  rotation: { readonly view: View; readonly tick: number; readonly wasPrimary: boolean } | undefined;
+  rotation:
+    | { readonly view: View; readonly tick: number; readonly wasPrimary: boolean; readonly hasSkipped: boolean }
+    | undefined;
   /** The values of `executed` at `tick` and some seconds before. A successor must have reached the older one. */
   reached: { readonly older: number; readonly newer: number; readonly tick: number };
   readonly window: Window;

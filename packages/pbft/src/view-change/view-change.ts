@@ -40,7 +40,7 @@ export function nextReport(r: Replica): Report | undefined {
 export function leaveView(r: Replica, target: View, code: ViewChangeCode, reason: string): void {
   const wasPrimary = isPrimary(r);
   if (r.silence !== undefined || !ask(r, target)) return;
-  r.rotation = code === "ROTATION" ? { view: target, tick: r.tick, wasPrimary } : undefined;
+  r.rotation = code === "ROTATION" ? { view: target, tick: r.tick, wasPrimary, hasSkipped: false } : undefined;
   r.newView = undefined;
   r.newViewPending = undefined;
   r.leaving = leavingNow(r);
@@ -136,8 +136,8 @@ export function checkViewChange(r: Replica, body: ViewChange): string | undefine
 export function joinHigher(r: Replica): void {
   const others = [...r.viewChanges].filter(([sender]) => sender !== r.self).map(([, vc]) => vc.body.view);
   const target = viewToJoin(r, r.config, others);
-  if (target !== undefined)
-    leaveView(r, target, "PEERS_AHEAD", `${r.config.quorums.weak} other replicas moved to view ${target} or later`);
+  if (target === undefined || (target === r.view + 1 && skipsLaggingSuccessor(r))) return;
+  leaveView(r, target, "PEERS_AHEAD", `${r.config.quorums.weak} other replicas moved to view ${target} or later`);
 }
 
 /** Handles this replica's own VIEW-CHANGE once it is signed. */
@@ -150,8 +150,26 @@ export function onOwnViewChange(r: Replica, signed: Signed<ViewChange>): void {
   handOverQueue(r);
 }
 
+/**
+ * Passes a rotation on if the successor's own VIEW-CHANGE shows that it must first execute further slots. A slower machine
+ * falls behind in a busy term, which is no failure. This happens once in a row at most, so the timeouts still grow.
+ */
+function skipsLaggingSuccessor(r: Replica): boolean {
+  const done = r.viewChanges.get(primary(r))?.body.report?.done ?? Infinity;
+  if (r.active || r.rotation?.view !== r.view || r.rotation.hasSkipped || done >= r.handed) return false;
+  leaveView(
+    r,
+    toView(r.view + 1),
+    "ROTATION",
+    `replica ${primary(r)} is still executing earlier slots, and cannot lead`,
+  );
+  r.rotation = { ...r.rotation, hasSkipped: true };
+  return true;
+}
+
 /** Tries the next view, with doubled timeouts, because the NEW-VIEW did not arrive in time. */
 export function onNewViewTimeout(r: Replica): void {
+  if (skipsLaggingSuccessor(r)) return;
   lengthen(r, r.config);
   leaveView(r, toView(r.view + 1), "NEW_VIEW_LATE", `the new-view for view ${r.view} did not arrive in time`);
 }

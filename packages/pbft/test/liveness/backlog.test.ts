@@ -1,7 +1,17 @@
 /** A request timeout has 10 ticks here, and a term 100. View 1 begins after slot 1, which some replica has not executed. */
 import { type Parameters, seqNum, view } from "@narses/core";
 import { describe, expect, test } from "vitest";
-import { batchOf, type Bench, complaintOf, prePrepare, statusOf, WALL_MS } from "../support/helpers.ts";
+import {
+  batchOf,
+  type Bench,
+  complaintOf,
+  prePrepare,
+  GENESIS,
+  statusOf,
+  viewChangeOf,
+  WALL_MS,
+} from "../support/helpers.ts";
+import { leave } from "../support/changing.ts";
 import { backup, decisionOf, enter, executeTo, only } from "../support/steps.ts";
 
 const PRIMARY = 1;
@@ -88,5 +98,55 @@ describe("a lone peer that asks for the end of a term", () => {
     b.from(BACKUP, { type: "status", status: { ...status, executedSeq: seqNum(behind === BACKUP ? 0 : 1) } });
     if (behind !== BACKUP) report(b, behind, 0);
     expect(only("view-left", b.tickAlone(20)).length > 0).toBe(helps);
+  });
+});
+
+describe("a successor whose NEW-VIEW is late", () => {
+  /** Replica 3 has executed slot 1. All others ask for the view, and report that they have executed up to `done`. */
+  const ask = (b: Bench, v: number, done: number, senders = [0, 1, 2]) =>
+    senders.flatMap((id) => b.from(id, { type: "view-change", signed: viewChangeOf(id, v, [], GENESIS, done) }));
+  const causesIn = (effects: ReturnType<typeof ask>) => only("view-left", effects).map(({ code }) => code);
+
+  function rotating(): Bench {
+    const b = backup();
+    executeTo(b, 1);
+    const resignation = statusOf({ executedSeq: seqNum(1), viewChanges: Uint8Array.of(0b1110) });
+    b.from(0, resignation);
+    expect(causesIn(b.tickAlone())).toEqual(["ROTATION"]);
+    return b;
+  }
+
+  test.each([
+    ["is skipped as a rotation if it reports a backlog", 0, "ROTATION"],
+    ["has failed if it reports none", 1, "NEW_VIEW_LATE"],
+  ])("%s", (_what, done, code) => {
+    const b = rotating();
+    ask(b, 1, done);
+    expect(causesIn(b.tickAlone(30))).toEqual([code]);
+  });
+
+  test("has failed if the last successor was skipped too", () => {
+    const b = rotating();
+    ask(b, 1, 0);
+    b.tickAlone(30);
+    ask(b, 2, 0);
+    expect(causesIn(b.tickAlone(30))).toEqual(["NEW_VIEW_LATE"]);
+  });
+
+  test("has failed if it follows a failure", () => {
+    const b = backup();
+    executeTo(b, 1);
+    leave(b);
+    ask(b, 1, 0);
+    expect(causesIn(b.tickAlone(30))).toEqual(["NEW_VIEW_LATE"]);
+  });
+
+  test.each([
+    ["is skipped as a rotation also by a replica that joins the others", 2, "ROTATION"],
+    ["does not keep a replica from joining a further view", 4, "PEERS_AHEAD"],
+  ])("%s", (_what, next, code) => {
+    const b = rotating();
+    ask(b, 1, 0, [1]);
+    expect(only("view-left", ask(b, next, 1, [0, 2]))).toMatchObject([{ view: next, code }]);
   });
 });
