@@ -73,15 +73,14 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
     Promise.reject(
       new NarsesError("UNAVAILABLE", "the gateway's mirror is not open; its standard error output tells why"),
     );
+  const unlessOfReader = (error: unknown): Promise<never> =>
+    error instanceof NarsesError && READERS_CODES.includes(error.code) ? Promise.reject(error) : missing();
   const kept = keep();
   return {
     tried,
     ask: (...args) => mirror?.readers.ask(...args) ?? missing(),
-    stream: (...args) =>
-      mirror?.readers.stream(...args).catch((error: unknown) => {
-        const isOfReader = error instanceof NarsesError && READERS_CODES.includes(error.code);
-        return isOfReader ? Promise.reject(error) : missing();
-      }) ?? missing(),
+    stream: (...args) => mirror?.readers.stream(...args).catch(unlessOfReader) ?? missing(),
+    admit: (...args) => mirror?.readers.admit(...args).catch(unlessOfReader) ?? missing(),
     async close() {
       closing.abort();
       await mirror?.close();

@@ -78,3 +78,4 @@ export {
   type LiveStream,
   type LiveUpdate,
 } from "./live/live-api.ts";
+export { isKeyProof } from "./gateway/key-proof.ts";

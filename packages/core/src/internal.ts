@@ -72,3 +72,4 @@ export type { Sketch, SketchHost, SketchMessage } from "./ports/sketch.ts";
 export { copyInto } from "./values/slab.ts";
 export { fitsSlot, isSessionNumber, SESSION_ANCHORS } from "./protocol/session-number.ts";
 export { defineTableWithoutPinning } from "./application/table.ts";
+export { CLIENTS_CHOICES, clientsChoiceOf } from "./config/config.ts";

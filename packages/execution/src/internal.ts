@@ -12,3 +12,4 @@ export { noteReloader } from "./guard/fresh.ts";
 export { APP_KEY_BYTES_MAX } from "./state/state-keys.ts";
 export { guardWith } from "./guard/guard.ts";
 export { UNKNOWN } from "./guard/unknown-traps.ts";
+export { needsParty, partyIn, type PartyVerdict } from "./executor/party.ts";

@@ -68,3 +68,7 @@ export const SHARED_VALUES_BYTES_MAX: number = 64 << 20;
  * changes.
  */
 export const WITHDRAWALS_MAX = 64;
+/** The units of work of one call of `partyOf`. A key for which it needs more is refused with WORK_EXCEEDED. */
+export const PARTY_WORK_MAX = 500;
+/** The longest name of a party. A key for which `partyOf` returns a longer one is refused with INTERNAL. */
+export const PARTY_NAME_LENGTH_MAX = 64;

@@ -16,9 +16,13 @@ const FEATURES: readonly string[] = [
   ...SWITCHES.flatMap(({ feature }) => feature ?? []),
 ];
 
-/** Adds "may-read" if the state machine can decide who reads. Without that, `reads: "application"` admits no client. */
+/** Adds "may-read" and "party-of" if the state machine has those functions. A cluster that needs one admits no client without it. */
 export function featuresOf(app: Application): readonly string[] {
-  return app.mayRead === undefined ? FEATURES : [...FEATURES, "may-read"];
+  return [
+    ...FEATURES,
+    ...(app.mayRead === undefined ? [] : ["may-read"]),
+    ...(app.partyOf === undefined ? [] : ["party-of"]),
+  ];
 }
 
 /** A status lists only this many of the newest rules files. */

@@ -451,3 +451,10 @@ export const BLOCK_REPORT_TICKS = 20;
 export const BLOCK_REPORT_REPEAT_TICKS = 500;
 /** The number of its latest block hashes that a replica compares reports with. A report of an older block is ignored. */
 export const COMPARED_HASHES_KEPT = 4_096;
+
+/** A replica remembers the parties of this many keys. It asks `partyOf` again for any other. */
+export const PARTY_KEYS_MAX = 32_768;
+/** Milliseconds after which a replica ends a `partyOf` that runs for a connection or a new bundle. The key is refused. */
+export const PARTY_MS_MAX = 1_000;
+/** Milliseconds for which a replica then admits only the keys that it remembers, so that strangers cannot stall it. */
+export const PARTY_PAUSE_MS = 20_000;

@@ -29,7 +29,12 @@ const REQUIREMENTS: readonly Requirement[] = [
   {
     name: "may-read",
     description: "--reads application, because its state machine has no mayRead",
-    isUsedBy: ({ next }) => next.reads === "application",
+    isUsedBy: ({ next }) => next.reads === "application" && next.parameters.admitsByParty !== true,
+  },
+  {
+    name: "party-of",
+    description: "--clients application, because its state machine has no partyOf",
+    isUsedBy: ({ next }) => next.parameters.admitsByParty === true,
   },
   { name: "rules-files", description: "rules files", isUsedBy: ({ next }) => next.appHash !== undefined },
   ...SWITCHES.flatMap(requirementsOf),

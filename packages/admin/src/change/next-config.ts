@@ -25,7 +25,8 @@ export interface Goal {
   /** New multiaddrs, by replica id. */
   readonly addresses?: Readonly<Record<number, readonly string[]>>;
   readonly parameters?: Partial<ClusterConfig["parameters"]>;
-  readonly clients?: "open" | "listed";
+  /** With "application", `partyOf` of the state machine decides who submits and who reads. */
+  readonly clients?: "open" | "listed" | "application";
   readonly reads?: "open" | ClusterConfig["reads"];
   /** Public keys, in hex, to add to the listed clients. `expel` removes keys. */
   readonly admit?: readonly string[];
@@ -75,10 +76,14 @@ function withMembers(replicas: readonly ReplicaInfo[], joining: Required<Goal>["
   return next;
 }
 
-/** Only readers get results, so admitting all clients would let no new client connect while reading stays listed. */
-function readsOf(current: ClusterConfig["reads"], { reads, clients }: Goal): ClusterConfig["reads"] {
+/**
+ * Only readers get results, so admitting all clients would let no new client connect while reading stays listed. A
+ * cluster that stops admitting by party lets those read who may submit, because it may have no `mayRead`.
+ */
+function readsOf(current: ClusterConfig["reads"], byParty: boolean, { reads, clients }: Goal): ClusterConfig["reads"] {
   if (reads !== undefined) return reads === "open" ? undefined : reads;
-  return clients === "open" && current === "listed" ? undefined : current;
+  if (clients === "application" || (byParty && clients === "listed")) return clients;
+  return clients === "open" && (current === "listed" || byParty) ? undefined : current;
 }
 
 /** @throws AdminError unless an approved version follows the current one directly. Its `upgrade` expects that state. */
@@ -117,8 +122,9 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
   const replicas = members.map((one) => ({ ...one, addresses: goal.addresses?.[one.id] ?? one.addresses }));
   const keys = [...current.clientKeys.filter((key) => !(goal.expel ?? []).includes(key)), ...(goal.admit ?? [])];
   const { admins, ...rest } = { ...current, admins: goal.admins ?? current.admins };
-  const reads = readsOf(currentReads, goal);
-  const clients = goal.clients ?? current.clients;
+  const reads = readsOf(currentReads, current.parameters.admitsByParty === true, goal);
+  const clients = goal.clients === "application" ? "open" : (goal.clients ?? current.clients);
+  const chosen = goal.clients && { admitsByParty: goal.clients === "application" };
   if (clients === "listed" || reads === "listed")
     keys.push(...joining.flatMap((member) => ("version" in member ? clientKeysOf(member) : [])));
   return {
@@ -135,6 +141,6 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
     ...rulesOf(current, goal),
     clients,
     clientKeys: [...new Set(keys)],
-    parameters: withParameters(DEFAULT_PARAMETERS, { ...current.parameters, ...goal.parameters }),
+    parameters: withParameters(DEFAULT_PARAMETERS, { ...current.parameters, ...chosen, ...goal.parameters }),
   };
 }

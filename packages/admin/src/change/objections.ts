@@ -71,6 +71,8 @@ export function dryRunObjections(outcomes: ReadonlyMap<number, Rehearsal | strin
   const failed = [...outcomes].flatMap(([replica, outcome]) => {
     if (typeof outcome === "string")
       return [`replica ${replica} did not complete the dry run of the upgrade: ${outcome}`];
+    if ("failure" in outcome && outcome.failure.startsWith("partyOf "))
+      return [`on replica ${replica}, ${outcome.failure}; correct the rules, and make a new plan`];
     if ("failure" in outcome)
       return [
         `\`upgrade\` fails on replica ${replica} (${outcome.failure}): fix it, ` + "and give the replica the new rules",

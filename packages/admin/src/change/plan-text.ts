@@ -1,5 +1,6 @@
 /** Describes a reconfiguration for its signers. */
 import { PARAMETER_DEFAULTS, quorums, type ClusterConfig, type Parameters, type ReplicaInfo } from "@narses/core";
+import { clientsChoiceOf } from "@narses/core/internal";
 import { approversOf, signersOf } from "@narses/client";
 import { statedWarnings } from "../upgrade/warnings.ts";
 import { expiryText } from "./expiry.ts";
@@ -47,7 +48,8 @@ function otherLines(current: ClusterConfig, next: ClusterConfig): readonly strin
   const expelled = current.clientKeys
     .filter((key) => !next.clientKeys.includes(key))
     .map((key) => `client ${key} is no longer admitted`);
-  const who = current.clients === next.clients ? [] : [`clients: ${current.clients} → ${next.clients}`];
+  const [before, after] = [current, next].map(clientsChoiceOf);
+  const who = before === after ? [] : [`clients: ${before} → ${after}`];
   const { keys, needed } = approversOf(next);
   const rules =
     current.appVersion === next.appVersion

@@ -3,7 +3,7 @@ import { configDigestOf, withExpiry, withPredecessor, type AppClient, type Epoch
 import { configTextOf } from "@narses/client/internal";
 import type { ClusterConfig, Notice } from "@narses/core";
 import { parseCluster, trialOf } from "@narses/host";
-import { invalidOption } from "@narses/core/internal";
+import { clientsChoiceOf, invalidOption } from "@narses/core/internal";
 import { bringsReplica, noticesOf } from "../cluster/notices.ts";
 import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";
@@ -87,7 +87,7 @@ export async function planChange(
     else report("warning", lacking);
   }
   for (const warning of silencingWarnings(counted, epochs.current, plan[0].next)) report("warning", warning);
-  if (goal.expel !== undefined && last.clients === "open")
+  if (goal.expel !== undefined && clientsChoiceOf(last) === "open")
     report("warning", 'an expelled key can still submit, because the cluster takes any key; set clients to "listed"');
   const notices = bringsReplica(cluster, last) ? noticesOf(reports, cluster) : [];
   const quorum = checkQuorum(reports, cluster, plan[0].next, without);

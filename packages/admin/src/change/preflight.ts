@@ -4,7 +4,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import type { AppClient, ClusterChange } from "@narses/client";
+import type { AppClient } from "@narses/client";
 import { untried, type Rehearsal } from "@narses/host";
 import { ConnectedClient, readerKeyOf } from "@narses/client/internal";
 import { toHex } from "@narses/core";
@@ -93,6 +93,8 @@ export async function runPreflight(
   }
   // A replica cannot tell in advance whether a rules file has a `mayRead`.
   const beginsToDecide = next.appHash !== undefined && next.reads === "application" && cluster.reads !== next.reads;
+  const switchesParties =
+    next.reads === "application" && cluster.parameters.admitsByParty !== next.parameters.admitsByParty;
   return [
     `that the clocks and versions of replicas ${answers.map(({ replica }) => replica).join(", ")} are compatible`,
     ...answers
@@ -102,8 +104,8 @@ export async function runPreflight(
           `replica ${replica} is reachable by the others` +
           (ready?.learning === undefined ? "" : `, and can reach them; ${ready.learning.detail}`),
       ),
-    ...((next.appVersion ?? 1) > versionInForce(answers) || beginsToDecide
-      ? [await dryRunUpgrade(preflight, options)]
+    ...((next.appVersion ?? 1) > versionInForce(answers) || beginsToDecide || switchesParties
+      ? [await dryRunUpgrade({ next, preflight }, options)]
       : []),
   ];
 }
@@ -137,6 +139,7 @@ async function askUntilFetched(
  */
 function checkReaders(
   outcomes: ReadonlyMap<number, Rehearsal | string>,
+  byParty: boolean,
   { client, report }: Pick<PreflightOptions, "client" | "report">,
 ): void {
   const { cluster, quorums } = client.epochs.current;
@@ -146,8 +149,9 @@ function checkReaders(
   if (found.length === 0) return;
   const isAll = found.filter(({ lockedOut }) => lockedOut === "all").length >= quorums.weak;
   const thrown = found.find(({ mayReadError }) => mayReadError !== undefined)?.mayReadError;
+  const judge = byParty ? "partyOf" : "mayRead";
   const problem =
-    `after this plan, mayRead would lock out the key that applies it${isAll ? ", and all keys of the cluster file" : ""}` +
+    `after this plan, ${judge} would lock out the key that applies it${isAll ? ", and all keys of the cluster file" : ""}` +
     (thrown === undefined ? "" : `, because it throws ${thrown}`);
   const reader = toHex(readerKeyOf(ConnectedClient.partsOf(client).key).publicKey);
   const keepsAccess = cluster.replicas.some(({ publicKey }) => publicKey === reader);
@@ -155,16 +159,16 @@ function checkReaders(
     throw new AdminError(
       "NOT_READY",
       "preflight",
-      `${problem}.\nNothing was changed. Correct mayRead, build the rules, and make a new plan. ` +
+      `${problem}.\nNothing was changed. Correct ${judge}, build the rules, and make a new plan. ` +
         "If other keys stay admitted, apply this plan with one of them, or with --home",
       { objections: [problem], runbook: "operate/access.md" },
     );
-  report("warning", problem);
+  report("warning", byParty ? `${problem}. Apply later plans with --home, or as an administrator` : problem);
 }
 
 /** Has every member run `upgrade` after the same block without keeping its writes, and compares the outcomes. */
 async function dryRunUpgrade(
-  preflight: ClusterChange,
+  { next, preflight }: Pick<PlanStep, "next" | "preflight">,
   { client, members, timeoutMs, signal, report }: PreflightOptions,
 ): Promise<string> {
   const cue = `rehearsal ${randomUUID()}`;
@@ -200,7 +204,7 @@ async function dryRunUpgrade(
     ),
   );
   const done = [...outcomes.values()].filter((outcome) => typeof outcome !== "string" && "digest" in outcome);
-  checkReaders(outcomes, { client, report });
+  checkReaders(outcomes, next.parameters.admitsByParty === true, { client, report });
   const refused = done.find(({ refusedTimers }) => refusedTimers !== undefined)?.refusedTimers;
   if (refused !== undefined)
     report(

@@ -29,6 +29,15 @@ const raisesRules = ({ current, next }: Step): boolean => (next.appVersion ?? 1)
 
 export const isUpgrade = (step: Step): boolean => raisesRules(step) || SWITCHES.some(({ name }) => turnsOn(step, name));
 
+const PARTY_WARNINGS: readonly string[] = [
+  "a key for which partyOf names no party can no longer submit, ask or read, even if it was listed. That includes " +
+    "admin.key and the keys of gateways, mirrors and jobs. Plans and `status` still work with a replica's home",
+  "mirrors and replicas of release 0.6 stop, and no replica can go back to it. Its pages can still submit and ask, " +
+    "but get no events and fetch no receipts",
+  "each gateway must be `narses serve --mirror` of release 0.7. One of 0.6 shows events and receipts to anybody while " +
+    "its own key has a party, and one of 0.7 without a mirror serves no data",
+];
+
 function* stated(step: Step): Generator<string> {
   const { current, next } = step;
   const release = releaseNeededBy(next);
@@ -36,8 +45,10 @@ function* stated(step: Step): Generator<string> {
     yield `clients, mirrors, gateways and commands older than release ${release} stop working. ` +
       "Replicas of release 0.6 refuse their operations. An old web page behind a newer gateway gets an error " +
       "although its operation executes, so upgrade and reload such pages first";
-    yield `no replica can go back to a release before ${release}, even if a later plan switches the parameters off`;
+    if (!turnsOn(step, "admitsByParty"))
+      yield `no replica can go back to a release before ${release}, even if a later plan switches the parameters off`;
   }
+  if (turnsOn(step, "admitsByParty")) yield* PARTY_WARNINGS;
   if (raisesRules(step))
     yield `mirrors and gateways that execute the state machine stop unless they have version ${next.appVersion}, ` +
       "and the cluster cannot return to older rules";

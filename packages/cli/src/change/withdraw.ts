@@ -1,6 +1,7 @@
 /** `cluster withdraw`: a signer takes its signature back, and the cluster records that. */
 import { Epochs } from "@narses/client";
 import type { ClusterConfig, SigningKey } from "@narses/core";
+import { clientsChoiceOf } from "@narses/core/internal";
 import { loadHomeFiles } from "@narses/host";
 import { readPlan, withdrawSignature } from "@narses/admin/internal";
 import type { ClientFlags } from "../options.ts";
@@ -38,7 +39,7 @@ export async function withdraw(
   const cluster = await clusterOf(flags);
   // `--key` names the signer here. An open cluster takes the withdrawal from any client key.
   const { key: _signer, clientKey, ...rest } = flags;
-  const isOpen = new Epochs(cluster).current.cluster.clients === "open";
+  const isOpen = clientsChoiceOf(new Epochs(cluster).current.cluster) === "open";
   const opening = { cluster, signal, note: output.note, throwawayKey: isOpen && clientKey === undefined };
   const submitter = { ...rest, ...(clientKey !== undefined && { key: clientKey }) };
   const options = { ...adminOptions(context, flags), key };

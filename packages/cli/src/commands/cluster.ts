@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { InvalidArgumentError, Option, type Command } from "commander";
 import { quorums, READS_CHOICES, REPLICAS_MAX, traitsOf } from "@narses/core";
+import { CLIENTS_CHOICES } from "@narses/core/internal";
 import { writeSynced } from "@narses/storage";
 import { addAbandonCommands } from "./abandon.ts";
 import type { ApplyFlags } from "../change/apply.ts";
@@ -179,7 +180,12 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
     .option("--f <F>", "number of faulty replicas to tolerate", integerOption(0, 85))
     .option("--address <N=ADDRESS>", "new address of replica N, as a multiaddr", list)
     .option("--set <NAME=VALUE>", "set a cluster parameter", list)
-    .addOption(new Option("--clients <WHO>", "who may submit").choices(["open", "listed"]))
+    .addOption(
+      new Option(
+        "--clients <WHO>",
+        "who may submit; with `application`, the state machine's `partyOf` decides",
+      ).choices(CLIENTS_CHOICES),
+    )
     .addOption(
       new Option("--reads <WHO>", "who may read; with `application`, the state machine's `mayRead` decides").choices(
         READS_CHOICES,

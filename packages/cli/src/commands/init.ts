@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { Option, type Command } from "commander";
 import { READS_CHOICES, REPLICAS_MAX, type ClusterConfig, type EngineName } from "@narses/core";
-import { approvalOf } from "@narses/core/internal";
+import { approvalOf, CLIENTS_CHOICES } from "@narses/core/internal";
 import type { CreateClusterOptions } from "@narses/host";
 import { parseExactJson } from "@narses/gateway/internal";
 import { CommandError, EXIT } from "../failure.ts";
@@ -27,7 +27,7 @@ export interface InitFlags {
 }
 
 interface OwnFlags extends InitFlags, AppFlags {
-  readonly clients: "open" | "listed";
+  readonly clients: (typeof CLIENTS_CHOICES)[number];
   readonly reads?: (typeof READS_CHOICES)[number];
   readonly genesis?: string;
 }
@@ -208,8 +208,11 @@ export function registerInit(program: Command, runner: Runner, product: Product)
     );
   addInitOptions(command)
     .addOption(
-      new Option("--clients <WHO>", "who may submit: any key, or listed keys only")
-        .choices(["open", "listed"])
+      new Option(
+        "--clients <WHO>",
+        "who may submit: any key, listed keys, or those with a party from the state machine's `partyOf`",
+      )
+        .choices(CLIENTS_CHOICES)
         .default("open"),
     )
     .addOption(new Option("--reads <WHO>", READS).choices(READS_CHOICES))

@@ -1,7 +1,7 @@
 /** `serve` runs the HTTP gateway of any application until it receives a signal. */
 import { once } from "node:events";
 import { join } from "node:path";
-import type { AppClient } from "@narses/client";
+import { Epochs, type AppClient } from "@narses/client";
 import { toHex, type Application, type SigningKey } from "@narses/core";
 import type { ClosingSigner, KeyedTokens, KeyJournal, MirrorGatewayOptions } from "@narses/gateway/internal";
 import type { Command } from "commander";
@@ -10,6 +10,7 @@ import type { CommandContext, Runner } from "../context.ts";
 import { usage } from "../failure.ts";
 import type { KeptMirror } from "../gateway-mirror.ts";
 import { addListenOptions, readListenOptions, type ListenFlags } from "../listen-options.ts";
+import { readCluster } from "../locations.ts";
 import { addClusterOptions, examples, integerOption, originList, type ClientFlags } from "../options.ts";
 import { addAppOption, appExample, appOf, type AppFlags, type Product } from "../product.ts";
 
@@ -65,13 +66,30 @@ async function signerOf(connection: Connection, { flags, opening, journal, keyOf
   });
 }
 
+const NO_TOKENS: KeyedTokens = { roleOf: () => undefined, keyFiles: new Set(), keyFileOf: () => undefined };
+
+/** Opening the connection reports a cluster file that cannot be read. */
+const admitsByParty = (flags: ServeFlags): Promise<boolean> =>
+  readCluster(flags)
+    .then((file) => new Epochs(file).current.cluster.parameters.admitsByParty === true)
+    .catch(() => false);
+
 async function serve({ output, signal }: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
   const { checkExposure, KeyJournal, readTokenFile } = await import("@narses/gateway/internal");
   const { startGateway } = await import("@narses/gateway");
   const { behindProxy, rate, forwardOnly = false } = flags;
   const { note } = output;
   const { tokens: tokenFile, ...address } = flags;
-  const tokens = tokenFile === undefined ? undefined : readTokenFile(tokenFile, { withKeys: true });
+  const given = tokenFile === undefined ? undefined : readTokenFile(tokenFile, { withKeys: true });
+  const isByParty = await admitsByParty(flags);
+  if (isByParty && flags.mirror !== true)
+    throw usage("this cluster admits by party, and only a mirror can check the keys; add --mirror and --app", "mirror");
+  if (!isByParty && given === undefined && !forwardOnly && flags.allowOrigin !== undefined)
+    note(
+      "warning: every page of the allowed origins can submit with the gateway's key; add --forward-only or --tokens",
+    );
+  // Pages need no token among parties. The empty list keeps the gateway closed if the cluster gives that choice up.
+  const tokens = given ?? (isByParty ? NO_TOKENS : undefined);
   const listening = {
     ...readListenOptions(address),
     tokens,

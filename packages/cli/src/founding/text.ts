@@ -8,7 +8,7 @@ import {
   type ClusterConfig,
   type Parameters,
 } from "@narses/core";
-import { switchesOf, WINDOW } from "@narses/core/internal";
+import { clientsChoiceOf, switchesOf, WINDOW } from "@narses/core/internal";
 import { fields } from "../table.ts";
 import { departureText, differencesOf, visible, type Difference } from "@narses/admin/internal";
 import type { Product } from "../product.ts";
@@ -67,7 +67,7 @@ export function reviewText(
   findings: GenesisFindings,
   departures: readonly Departure[],
 ): string {
-  const { replicas, f, admins, clients, reads = "open", appVersion, appHash } = cluster;
+  const { replicas, f, admins, reads = "open", appVersion, appHash } = cluster;
   const marked = (key: string): string => (own.includes(key) ? `${key} (yours)` : key);
   const approvers =
     admins === undefined
@@ -82,7 +82,7 @@ export function reviewText(
         [`replica ${id}`, `${visible(addresses.join(", "))}  ${marked(publicKey)}`] as const,
     ),
     ["reconfiguration", `needs the signatures of ${approvers}`],
-    ["clients", clients],
+    ["clients", clientsChoiceOf(cluster)],
     ["reads", reads],
     ...cluster.clientKeys.map((key) => ["listed client", marked(key)] as const),
     ...(appVersion === undefined ? [] : [["application", `version ${appVersion}`] as const]),

@@ -116,7 +116,10 @@ export class Access {
 }
 
 /** Explains why a key may not read, and what to do about it. */
-export function explainDenial({ name, reads, clients, clientKeys }: ClusterConfig, publicKey: string): string {
+export function explainDenial(cluster: ClusterConfig, publicKey: string): string {
+  const { name, reads, clients, clientKeys, parameters } = cluster;
+  if (parameters.admitsByParty === true)
+    return `key ${publicKey} belongs to no party of cluster "${name}". Log in again, or have your party enrol it. An operator can read with the key of a replica`;
   const refusal = `key ${publicKey} may not read cluster "${name}"`;
   const isUnlisted = clients === "listed" && !clientKeys.includes(publicKey);
   if (reads === "application" && !isUnlisted) {

@@ -21,7 +21,6 @@ export const isTimeout = (error: unknown): boolean => (error as Error | undefine
 
 export class Attempt {
   readonly url: string;
-  readonly token: string | undefined;
   readonly #gateways: Gateways;
   readonly #ending = new AbortController();
   readonly #deadline: Deadline;
@@ -29,7 +28,6 @@ export class Attempt {
 
   constructor(gateways: Gateways, signal: AbortSignal) {
     this.url = gateways.url;
-    this.token = gateways.token;
     this.#gateways = gateways;
     this.#deadline = deadline(Infinity, [signal, this.#ending.signal]);
   }
@@ -41,6 +39,15 @@ export class Attempt {
 
   addressOf(path: string): string {
     return this.url.replace(/\/$/, "") + path;
+  }
+
+  /** Events and receipts have no signed body, so a proof of the key may take the token's place. */
+  async tokenFor(path: string): Promise<string | undefined> {
+    const gateways = this.#gateways;
+    if (!/^\/(events|receipts)/.test(path)) return gateways.token;
+    const isStale = gateways.wasAskedForKey;
+    gateways.wasAskedForKey = false;
+    return (await gateways.prove?.(this.signal, isStale)) ?? gateways.token;
   }
 
   /** Moves on to the next gateway, and returns the error to throw. */
@@ -73,12 +80,16 @@ export class Attempt {
 
   /** Returns the error for a status other than 200, and its body if that was JSON. */
   refused(path: string, status: number, body: unknown): NarsesError {
-    const { code, message } = (body as { error?: { code?: unknown; message?: unknown } } | undefined)?.error ?? {};
+    const { code, message, field } = (body as { error?: Record<string, unknown> } | undefined)?.error ?? {};
     const isOwn = typeof code === "string" && /^[A-Z][A-Z\d_]*$/.test(code) && typeof message === "string";
     const answered = `answered ${path} with ${status}`;
     if (!isOwn) return this.lost(`${answered}, which a proxy may have sent; check the address`, { status });
-    if (status > 500 || status === 429) return this.lost(`${answered}: ${message}`, { status, code });
+    // The cluster has begun to admit by party.
+    this.#gateways.wasAskedForKey ||= code === "KEY_NEEDED";
+    if (status > 500 || status === 429 || code === "KEY_NEEDED")
+      return this.lost(`${answered}: ${message}`, { status, code });
     const text = `the gateway at ${this.url} ${answered}: ${message}`;
+    if (code === "ACCESS_DENIED" && field === "key") return new NarsesError(code, text, { status, code });
     return new NarsesError(code === "POSITION_INVALID" ? code : "CALL_FAILED", text, { status, code });
   }
 

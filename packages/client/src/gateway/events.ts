@@ -31,7 +31,10 @@ async function* fromStream({ events }: Stream, position: Position): AsyncGenerat
       | (GatewayEvent & { code?: string; message?: string })
       | null;
     if (fields.get("event") === "failure")
-      throw new NarsesError(data?.code === "POSITION_INVALID" ? data.code : "UNAVAILABLE", String(data?.message));
+      throw new NarsesError(
+        data?.code === "POSITION_INVALID" || data?.code === "ACCESS_DENIED" ? data.code : "UNAVAILABLE",
+        String(data?.message),
+      );
     if (data !== null) yield data;
     const id = fields.get("id");
     if (id !== undefined) position.query = after(id);

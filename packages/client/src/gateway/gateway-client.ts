@@ -36,6 +36,7 @@ import { fromBase64, toBase64 } from "../support/text-bytes.ts";
 import { isTimeout, isTransient } from "./attempt.ts";
 import { followEvents } from "./events.ts";
 import { Gateways } from "./gateways.ts";
+import { keyProofs } from "./key-proof.ts";
 import { request, requestAnywhere } from "./requests.ts";
 import { Streams } from "./streams.ts";
 import type { AppClient } from "../app-client.ts";
@@ -116,6 +117,11 @@ class HttpClient implements GatewayClient {
     this.#options = options;
     this.epochs = epochs;
     this.#streams = new Streams(options.gateways);
+    const proofs = keyProofs(options);
+    options.gateways.prove = async (signal, isStale) => {
+      if (isStale) await this.#fetchLinks(signal);
+      return epochs.current.cluster.parameters.admitsByParty === true ? proofs(signal) : undefined;
+    };
     const supply = liveSupplyOf({ ...options, streams: this.#streams, closing: this.#closing.signal });
     this.#live = new LiveAnswers(supply, systemTimers, PAGE_QUESTION_BYTES_MAX);
     this.#firstResults = new FirstResults(epochs, options.key.publicKey, async ({ seq, operation }) => {

@@ -48,7 +48,8 @@ async function textOf(attempt: Attempt, response: Response): Promise<string> {
 
 /** Returns a response with the status 200, whose body has not been read. */
 export async function respond(attempt: Attempt, path: string, body: unknown, patienceMs: number): Promise<Response> {
-  const { token, signal } = attempt;
+  const { signal } = attempt;
+  const token = await attempt.tokenFor(path);
   const headers = {
     ...(token !== undefined && { authorization: `Bearer ${token}` }),
     ...(body !== undefined && { "content-type": "application/json" }),

@@ -78,8 +78,10 @@ export class Socket {
       else if (isAsked) this.#send({ type: "end", id });
     });
     if (!(await attempt.hear(this.#greeting, SILENCE_MS))) return undefined;
+    const token = await attempt.tokenFor(path);
+    attempt.signal.throwIfAborted();
     isAsked = true;
-    this.#send({ type: "open", id, path, body, token: attempt.token });
+    this.#send({ type: "open", id, path, body, token });
     const first = await this.#next(attempt, inbox);
     if (!(first instanceof Uint8Array))
       throw first.status === undefined

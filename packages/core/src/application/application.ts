@@ -318,6 +318,16 @@ export interface Application<
    */
   mayRead?(publicKey: Uint8Array, context: QueryContext): boolean;
   /**
+   * Names the party of a key, in a cluster with `--clients application`. A key without a party can neither submit, ask nor
+   * read, and a party's keys share its time and its sessions. The name has at most 64 characters.
+   *
+   * It runs before each bundle, so it must be deterministic like `apply`. It has 500 units of work, and replaces `mayRead`.
+   *
+   * @example
+   * partyOf: (publicKey, { store }) => keys.get(store, toHex(publicKey))?.party
+   */
+  partyOf?(publicKey: Uint8Array, context: QueryContext): string | undefined;
+  /**
    * Lists what operators should know about the state, most important first. `status` shows up to 200 notices, and so
    * do the commands with which a party founds or joins the cluster. Notices are no part of any block, so they may
    * change without a new version. `time` follows the replica's clock while no blocks are made.

@@ -25,6 +25,8 @@ export interface Definition<Op, Result, Question, Answer, OpInput = Op> {
   upgrade?(store: OrderedStore, version: number): void;
   /** See {@link Application.mayRead}. */
   mayRead?(publicKey: Uint8Array, context: QueryContext): boolean;
+  /** See {@link Application.partyOf}. */
+  partyOf?(publicKey: Uint8Array, context: QueryContext): string | undefined;
   /** See {@link Application.notices}. */
   readonly notices?: NonNullable<Application["notices"]>;
   /** See {@link Application.sharesValues}. */

@@ -117,9 +117,14 @@ export function combineRules(folder: RulesFolder, wrap: Wrap = (app) => app): Ap
   const oldest = (): number =>
     folder.files[0]?.version === 1 ? 1 : Math.min(...folder.files.map((file) => folder.oldestIn(file)));
   /** Nobody knows the members of a file before it runs. */
-  const mayHave = (name: "mayRead" | "notices"): boolean =>
+  const mayHave = (name: "mayRead" | "partyOf" | "notices"): boolean =>
     !folder.running.has(newest()) || [...folder.running.values()].some((app) => typeof app[name] === "function");
   const mayRead: Application["mayRead"] = (key, context) => inForce(context).mayRead?.(key, context) ?? false;
+  const partyOf: Application["partyOf"] = (key, context) => {
+    const app = inForce(context);
+    if (app.partyOf === undefined) throw new TypeError("the application has no function partyOf");
+    return app.partyOf(key, context);
+  };
   const notices: Application["notices"] = (context) => inForce(context).notices?.(context) ?? [];
   const combined: Application = {
     genesis: (data, store) => at(oldest()).genesis?.(data, store),
@@ -142,6 +147,7 @@ export function combineRules(folder: RulesFolder, wrap: Wrap = (app) => app): Ap
     version: () => newest().version,
     oldestVersion: oldest,
     mayRead: () => (mayHave("mayRead") ? mayRead : undefined),
+    partyOf: () => (mayHave("partyOf") ? partyOf : undefined),
     notices: () => (mayHave("notices") ? notices : undefined),
     operation: () => schemas().operation,
     question: () => schemas().question,

@@ -9,8 +9,9 @@ import type { ClusterConfig } from "./config.ts";
 import { IF_NEWER } from "./config-invalid.ts";
 import { NarsesError } from "../errors/errors.ts";
 import { PARAMETER_DEFAULTS } from "./parameters.ts";
-import { isSwitchedOn, RELEASES, SWITCHES, type Release } from "./switches.ts";
+import { isAfter, isSwitchedOn, RELEASES, SWITCHES, type Release } from "./switches.ts";
 
+const FIRST_SKIPPING: Release = "0.6";
 const SKIPPABLE_NAME = /^(?!critical)[a-z][A-Za-z0-9]{0,63}$/;
 
 const isKnown = (name: string): boolean => Object.hasOwn(PARAMETER_DEFAULTS, name);
@@ -49,11 +50,14 @@ export function requireKnownParameters({ parameters }: Pick<ClusterConfig, "para
   throw new NarsesError("CONFIG_INVALID", message, { source, field });
 }
 
-/** Returns the oldest release that can read all of these configurations, and follow from one to the next. */
+/** Returns the oldest release whose clients can read all of these configurations, and follow from one to the next. */
 export function releaseNeededBy(...configurations: readonly ClusterConfig[]): Release {
   const needed = new Set<Release>(configurations.length > 1 ? ["0.2"] : []);
   for (const { parameters, engine, admins, appVersion, reads, appHash } of configurations) {
-    for (const { name, since } of SWITCHES) if (isSwitchedOn(parameters, name)) needed.add(since);
+    for (const { name, since } of SWITCHES) {
+      const isSkipped = isAfter(since, FIRST_SKIPPING) && SKIPPABLE_NAME.test(name);
+      if (isSwitchedOn(parameters, name)) needed.add(isSkipped ? FIRST_SKIPPING : since);
+    }
     if ((engine ?? admins ?? appVersion) !== undefined) needed.add("0.2");
     if (reads !== undefined) needed.add("0.3");
     if (appHash !== undefined) needed.add("0.5");

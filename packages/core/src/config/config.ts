@@ -36,12 +36,20 @@ export interface Admins {
  * Which keys may read, besides those of the current replicas.
  * - "listed": the keys in `clientKeys`.
  * - "application": the keys that `mayRead` of the state machine admits. With `clients: "listed"`, a key must also be
- *   in `clientKeys`.
+ *   in `clientKeys`. With the parameter `admitsByParty`, `partyOf` decides instead.
  */
 export type ReadRestriction = "listed" | "application";
 
 /** The values of `reads` in a cluster file or an option. "open" means the same as no value. */
 export const READS_CHOICES = ["open", "listed", "application"] as const;
+
+/** The values of the option `clients`. "application" stands for open clients with the parameter `admitsByParty`. */
+export const CLIENTS_CHOICES = ["open", "listed", "application"] as const;
+
+/** Returns the value of the option `clients` that leads to this configuration. */
+export const clientsChoiceOf = (
+  cluster: Pick<ClusterConfig, "clients" | "parameters">,
+): (typeof CLIENTS_CHOICES)[number] => (cluster.parameters.admitsByParty === true ? "application" : cluster.clients);
 
 /** The contents of a cluster file. It is public, and every replica, client and verifier needs it. */
 export interface ClusterConfig {
@@ -151,6 +159,10 @@ export function checkCluster(c: ClusterConfig): Quorums {
   );
   if (c.reads !== undefined && c.reads !== "listed" && c.reads !== "application") {
     throw invalid("reads", `must be "listed", "application" or absent, got ${JSON.stringify(c.reads)}`);
+  }
+  if (c.parameters.admitsByParty === true && (c.clients !== "open" || c.reads !== "application")) {
+    const needs = 'needs "clients": "open" and "reads": "application"';
+    throw invalid("parameters.admitsByParty", `${needs}; choose --clients application, without --reads`);
   }
   if (c.admins !== undefined) {
     checkKeys(

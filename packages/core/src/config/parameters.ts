@@ -174,6 +174,11 @@ export interface Parameters {
    * clusters have 8,192, and values from 64 up to that are meant for tests. Once it is set, it cannot change.
    */
   readonly pageSplitBytes?: number;
+  /**
+   * Lets `partyOf` of the state machine name each key's party. A key without one can neither submit, ask nor read. Set it
+   * with `--clients application`, because it also needs open clients and `reads: "application"`.
+   */
+  readonly admitsByParty?: boolean;
 }
 
 export const TICK_MS = 10;

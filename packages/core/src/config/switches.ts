@@ -25,7 +25,8 @@ export type SwitchName =
   | "pageLog"
   | "executionVersion"
   | "idempotencyKeysMax"
-  | "pageSplitBytes";
+  | "pageSplitBytes"
+  | "admitsByParty";
 
 export interface Switch {
   readonly name: SwitchName;
@@ -118,6 +119,7 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
     feature: "split-pages",
     dataFormat: 3,
   },
+  admitsByParty: { since: "0.7", absent: false, feature: "parties", dataFormat: 4 },
 };
 
 export const SWITCHES: readonly Switch[] = Object.entries(TABLE).map(([name, row]) => ({

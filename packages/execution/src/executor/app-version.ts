@@ -25,7 +25,7 @@ import { endLease, leaseStore } from "../state/app-store.ts";
 import { Overlay } from "../state/overlay.ts";
 import { APP_HASH_KEY, APP_VERSION_KEY } from "../state/state-keys.ts";
 import { isolated } from "./globals.ts";
-import { lockOutBy, type KnownReaders, type LockOut } from "./next-readers.ts";
+import { lockOutBy, partyFailure, type KnownReaders, type LockOut } from "./next-readers.ts";
 import { refusedTimers, type RefusedTimers } from "../timers/refused-timers.ts";
 
 /**
@@ -179,10 +179,13 @@ function rehearse(parts: Rehearsing, wanted: number, appHash: string | undefined
     throw error;
   }
   const rules = rulesAt(app, wanted);
-  if (readers !== undefined && rules.mayRead === undefined)
+  const current = { ...parts, version: appVersionIn(state), byParty: readers?.byParty?.current === true };
+  const next = { ...parts, version: wanted, state: writes, byParty: readers?.byParty?.next === true };
+  if (readers !== undefined && !next.byParty && rules.mayRead === undefined)
     return { failure: `the application must decide who reads, but version ${wanted} has no mayRead` };
-  const current = { ...parts, version: appVersionIn(state) };
-  const lockOut = readers && lockOutBy({ ...parts, version: wanted, state: writes }, current, readers);
+  const failure = readers !== undefined && next.byParty ? partyFailure(next, readers) : undefined;
+  if (failure !== undefined) return { failure };
+  const lockOut = readers && lockOutBy(next, current, readers);
   const lines: string[] = [];
   const note = (key: string, value?: Uint8Array): void =>
     void lines.push(JSON.stringify([key, value && toHex(hasher.sha256(value))]));

@@ -9,6 +9,7 @@ import { KEPT_RESULT_BYTES_MAX } from "../limits.ts";
 import type { DueOptions } from "./due.ts";
 import type { Interceptor } from "./intercept.ts";
 import { NOT_EXECUTED, ownPayloads, runOperation, type BundleContext } from "./operation.ts";
+import { needsParty, partyIn } from "./party.ts";
 import { Overlay } from "../state/overlay.ts";
 import { randomNumbers } from "./random.ts";
 import { IdempotencyKey } from "../sessions/idempotency-keys.ts";
@@ -27,6 +28,8 @@ export interface ExecutedBundle {
   readonly repeated: boolean;
   /** The client whose session was evicted to make room for this bundle's session. */
   readonly evicted?: ClientId | undefined;
+  /** The party of the bundle's session, if it has one. */
+  readonly party?: string | undefined;
 }
 
 interface OrderedBundle {
@@ -151,7 +154,7 @@ interface Done {
 
 /** Updates the pending replies and the session caches once the bundle's writes are in the state. */
 function finish(
-  { sessions, table }: Tools,
+  { sessions, table, parameters }: Tools,
   writes: Overlay,
   { orderedBundle: { bundle, replies }, session, evicted, dropped, newRecord, results, repeated }: Done,
 ): ExecutedBundle {
@@ -159,8 +162,9 @@ function finish(
   if (evicted !== undefined) replies.dropAll(evicted);
   if (newRecord !== undefined) replies.keep(newRecord);
   sessions.keep(writes, bundle, session);
-  table.used(bundle, evicted);
-  return { bundle, results, repeated, evicted: evicted?.client };
+  table.used(bundle, session, evicted);
+  const party = parameters.admitsByParty === true ? session.party : undefined;
+  return { bundle, results, repeated, evicted: evicted?.client, party };
 }
 
 /** Replaces with `refusal` the result of each operation that this bundle executed and must now undo. */
@@ -250,13 +254,34 @@ interface BundleResults {
   readonly ran: boolean;
 }
 
-function executeOperations(
-  { app, logger, hasher, parameters, epoch, shared, meter, onWork }: Tools,
-  { writes, orderedBundle, session, kept }: BundleRun,
-): BundleResults {
+/**
+ * Notes the party of the bundle's key in its session, and returns the result of all its new operations if it has none.
+ * `partyOf` is supervised as a part of the first new operation. Abandoning that one therefore abandons the others too.
+ */
+function refusalByParty({ app, logger, parameters }: Tools, run: BundleRun, index: number): Uint8Array | undefined {
+  const { bundle, seq, time, version, interceptor, batchDigest: batch, leafIndex } = run.orderedBundle;
+  const { client, publicKey, ridFirst } = bundle;
+  const context = { app, state: run.writes, ordered: parameters.orderedKeys === true, version, place: { time, seq } };
+  const ask = (): Uint8Array => {
+    const { party, refusal = ADMITTED, failure } = partyIn(context, publicKey);
+    if (failure !== undefined)
+      logger.error({ seq, client, stack: failure }, "partyOf failed, so the bundle is refused");
+    run.session.party = party;
+    return refusal;
+  };
+  const result = interceptor?.({ seq, batch, bundle: leafIndex, index, client, rid: ridFirst + index }, ask) ?? ask();
+  return result === ADMITTED ? undefined : result;
+}
+
+const ADMITTED = new Uint8Array(0);
+
+function executeOperations(tools: Tools, run: BundleRun): BundleResults {
+  const { app, logger, hasher, parameters, epoch, shared, meter, onWork } = tools;
+  const { writes, orderedBundle, session, kept } = run;
   const { bundle, time, previousTime, seq, seed } = orderedBundle;
   const { room, work, hasTurn, leafIndex, batchDigest: batch, interceptor } = orderedBundle;
   let ran = false;
+  let denial: Uint8Array | undefined;
   let isDeferred = wouldOvertake(session, bundle);
   const { operations, publicKey } = bundle;
   const { idempotencyMs: keptMs = 0 } = parameters;
@@ -290,7 +315,13 @@ function executeOperations(
       continue;
     }
     markExecuted(session, rid);
+    if (!ran && parameters.admitsByParty === true && needsParty(bundle)) denial = refusalByParty(tools, run, index);
     ran = true;
+    // The request id is used up, so the operation cannot execute after the key's enrolment.
+    if (denial !== undefined) {
+      results.push(denial);
+      continue;
+    }
     const isKeyed = idempotency !== undefined;
     const key =
       isKeyed && keptMs > 0

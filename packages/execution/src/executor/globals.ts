@@ -137,7 +137,7 @@ export function withOwnGlobals(load: () => Application): Application {
     operation: operation?.["~standard"] && schemaWithin(changes, operation),
     question: question?.["~standard"] && schemaWithin(changes, question),
   };
-  for (const name of ["apply", "query", "genesis", "upgrade", "mayRead", "notices"] as const) {
+  for (const name of ["apply", "query", "genesis", "upgrade", "mayRead", "partyOf", "notices"] as const) {
     const method: unknown = app[name];
     if (typeof method !== "function") continue;
     own[name] = (first: unknown, second: unknown): unknown => {

@@ -1,7 +1,8 @@
-/** Tries the `mayRead` of the next rules in a dry run. */
+/** Tries the `mayRead` or the `partyOf` of the next rules in a dry run. */
 import { atOnce, fromHex, type Application, type SeqNum, type StateReader } from "@narses/core";
 import { rulesAt } from "@narses/core/internal";
 import { endLease, leaseReader } from "../state/app-store.ts";
+import { partyIn, type PartyVerdict } from "./party.ts";
 
 /** A dry run asks `mayRead` about this many known keys, because the cluster pauses meanwhile. */
 const READERS_TRIED_MAX = 1_000;
@@ -12,6 +13,10 @@ export interface KnownReaders {
   readonly keys: readonly string[];
   readonly seq: SeqNum;
   readonly time: number;
+  /** True if `partyOf` will decide, and if it does now. */
+  readonly byParty?: { readonly next: boolean; readonly current: boolean } | undefined;
+  /** Runs `partyOf`, and returns undefined if it had to be ended. */
+  readonly within?: (<T>(run: () => T) => { readonly value: T } | undefined) | undefined;
 }
 
 export interface LockOut {
@@ -26,10 +31,36 @@ interface Rules {
   readonly version: number;
   readonly state: StateReader;
   readonly ordered: boolean;
+  readonly byParty: boolean;
+}
+
+/** This key stands for any stranger. */
+const STRANGER = "00".repeat(32);
+
+/** Returns whether the key has a party, or why `partyOf` has failed. */
+function askParty({ app, version, state, ordered }: Rules, readers: KnownReaders, key: string): boolean | string {
+  const run = (): PartyVerdict =>
+    partyIn({ app: rulesAt(app, version), state, ordered, version, place: readers }, fromHex(key));
+  const verdict = readers.within === undefined ? run() : readers.within(run)?.value;
+  if (verdict === undefined) return "it does not end";
+  return verdict.failure?.split("\n", 1)[0]?.slice(0, ERROR_LENGTH_MAX) ?? verdict.party !== undefined;
+}
+
+/** Returns why `partyOf` fails for a stranger or a known key, if it does. A correct one fails for no key. */
+export function partyFailure(next: Rules, readers: KnownReaders): string | undefined {
+  for (const key of [STRANGER, ...readers.keys.slice(0, READERS_TRIED_MAX)]) {
+    const answer = askParty(next, readers, key);
+    if (typeof answer === "string") return `partyOf fails for the key ${key}: ${answer}`;
+  }
+  return undefined;
 }
 
 /** Returns the answer of `mayRead`, or its error as text. A replica refuses the key after an error. */
-function ask({ app, version, state, ordered }: Rules, { seq, time }: KnownReaders, key: string): boolean | string {
+function askReader(
+  { app, version, state, ordered }: Rules,
+  { seq, time }: KnownReaders,
+  key: string,
+): boolean | string {
   const store = leaseReader(state, ordered);
   try {
     const answer: unknown = rulesAt(app, version).mayRead?.(fromHex(key), { store, seq, time, version });
@@ -40,6 +71,9 @@ function ask({ app, version, state, ordered }: Rules, { seq, time }: KnownReader
     endLease(store);
   }
 }
+
+const ask = (rules: Rules, readers: KnownReaders, key: string): boolean | string =>
+  (rules.byParty ? askParty : askReader)(rules, readers, key);
 
 export function lockOutBy(next: Rules, current: Rules, readers: KnownReaders): LockOut {
   const admits = (rules: Rules, key: string): boolean => ask(rules, readers, key) === true;

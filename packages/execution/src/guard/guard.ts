@@ -45,8 +45,8 @@ const HAZARDS_MAX = 8;
  * and during development, because it repeats every call.
  *
  * The wrapper detects clocks, randomness, locales and asynchronous work. It also checks that all runs have the same
- * outcome, writes, events and timers. When a check fails, the wrapper's method (`genesis`, `upgrade`, `apply`, `query`
- * or `mayRead`) throws a {@link DeterminismViolation} that names the call and the cause. That error stops a replica.
+ * outcome, writes, events and timers. When a check fails, the wrapper's method (`genesis`, `upgrade`, `apply`, `query`,
+ * `mayRead` or `partyOf`) throws a {@link DeterminismViolation} that names the call and the cause. That error stops a replica.
  *
  * A call that differs between versions of Node is a violation in a rules file, and otherwise gives a process warning.
  * A built-in that the guard does not know, such as `Temporal`, gives a process warning too.
@@ -138,6 +138,13 @@ function guardOne(subject: Subject): Application {
       mayRead: (publicKey: Uint8Array, context: QueryContext): boolean => {
         const ask: Make = (app, shadow) => app.mayRead?.(publicKey.slice(), { ...context, store: shadow.reader });
         return check(subject, named("mayRead", publicKey, context.seq), ask, { base: context.store }) === true;
+      },
+    }),
+    ...(typeof first.partyOf === "function" && {
+      partyOf: (publicKey: Uint8Array, context: QueryContext): string | undefined => {
+        const ask: Make = (app, shadow) => app.partyOf?.(publicKey.slice(), { ...context, store: shadow.reader });
+        const target = { base: context.store, meter: meterIn(context) };
+        return check(subject, named("partyOf", publicKey, context.seq), ask, target) as string | undefined;
       },
     }),
     ...(first.query !== undefined && {

@@ -12,6 +12,8 @@
  * 4. A session opens only in a slot after the anchor slot that its number encodes. No floor is therefore ever ahead of
  *    the cluster, and no client is locked out.
  *
+ * A full table evicts the least recently used session. With `admitsByParty`, it takes that from the party with the most.
+ *
  * The state holds these keys:
  * - `s/table`: the number of sessions, and the table's floor
  * - `s/table/<i>`: the client and number of the session at position i, for each i below the count
@@ -31,6 +33,7 @@ import {
 import { SESSIONS_PER_CLIENT_MAX } from "../limits.ts";
 import type { Overlay } from "../state/overlay.ts";
 import { decodeSession, encodeSession, newSession, type Session } from "./session.ts";
+import { NO_PARTY, SessionsByUse } from "./sessions-by-use.ts";
 import {
   clientKey,
   replyKey,
@@ -68,16 +71,15 @@ function readSession(state: StateReader, name: SessionName, window: number): Ses
   return bytes === undefined ? undefined : decodeSession(bytes, window);
 }
 
+type TableParameters = Pick<Parameters, "sessionWindow" | "sessionsMax" | "admitsByParty">;
+
 export class SessionTable {
   readonly #state: StateReader;
-  readonly #parameters: Pick<Parameters, "sessionWindow" | "sessionsMax">;
-  /**
-   * All sessions, least recently used first. The map is built from the state when an eviction first needs it, and is
-   * kept up to date from then on.
-   */
-  #byUse: Map<string, SessionName> | undefined;
+  readonly #parameters: TableParameters;
+  /** The order is built from the state when an eviction first needs it, and is kept up to date from then on. */
+  #byUse: SessionsByUse | undefined;
 
-  constructor(state: StateReader, parameters: Pick<Parameters, "sessionWindow" | "sessionsMax">) {
+  constructor(state: StateReader, parameters: TableParameters) {
     this.#state = state;
     this.#parameters = parameters;
   }
@@ -89,7 +91,7 @@ export class SessionTable {
   enter(writes: Overlay, name: SessionName, session: Session): SessionName | undefined {
     const table = readTable(this.#state);
     const own = readClient(this.#state, name.client) ?? { floor: table.floor, sessions: [] };
-    const victim = this.#victim(name.client, own.sessions, table.count);
+    const victim = this.#victim(name.client, own.sessions, table.count, this.#partyOf(session));
     if (victim === undefined) session.position = table.count++;
     else {
       session.position = this.#evict(writes, victim);
@@ -106,12 +108,9 @@ export class SessionTable {
   }
 
   /** Marks a session as most recently used once its bundle is in the state, and forgets the session that it evicted. */
-  used(name: SessionName, evicted: SessionName | undefined): void {
-    if (this.#byUse === undefined) return;
-    if (evicted !== undefined) this.#byUse.delete(sessionKey(evicted));
-    const key = sessionKey(name);
-    this.#byUse.delete(key);
-    this.#byUse.set(key, { client: name.client, session: name.session });
+  used(name: SessionName, session: Session, evicted: SessionName | undefined): void {
+    if (evicted !== undefined) this.#byUse?.delete(evicted);
+    this.#byUse?.use(name, this.#partyOf(session));
   }
 
   /** Discards the cached order of use. Call this when the state has been replaced. */
@@ -119,14 +118,23 @@ export class SessionTable {
     this.#byUse = undefined;
   }
 
-  #victim(client: ClientId, own: readonly number[], count: number): SessionName | undefined {
+  #partyOf({ party = NO_PARTY }: Session): string {
+    return this.#parameters.admitsByParty === true ? party : NO_PARTY;
+  }
+
+  #victim(client: ClientId, own: readonly number[], count: number, party: string): SessionName | undefined {
     const { sessionsMax } = this.#parameters;
     if (own.length >= Math.min(SESSIONS_PER_CLIENT_MAX, sessionsMax))
-      return this.#unusedForLongest(own.map((session) => ({ client, session })))[0];
+      return this.#unusedForLongest(own.map((session) => ({ client, session })))[0]?.name;
     if (count < sessionsMax) return undefined;
-    this.#byUse ??= new Map(this.#unusedForLongest(this.#all(count)).map((name) => [sessionKey(name), name]));
-    for (const name of this.#byUse.values()) return name;
-    throw corrupt(SESSION_TABLE_KEY);
+    if (this.#byUse === undefined) {
+      const byUse = new SessionsByUse();
+      for (const found of this.#unusedForLongest(this.#all(count))) byUse.use(found.name, found.party);
+      this.#byUse = byUse;
+    }
+    const victim = this.#byUse.victim(party);
+    if (victim === undefined) throw corrupt(SESSION_TABLE_KEY);
+    return victim;
   }
 
   #all(count: number): readonly SessionName[] {
@@ -136,11 +144,12 @@ export class SessionTable {
     });
   }
 
-  #unusedForLongest(names: readonly SessionName[]): readonly SessionName[] {
-    const found = names.map((name) => ({ name, active: this.#session(name).active }));
-    return found
-      .sort((a, b) => a.active.seq - b.active.seq || a.active.leafIndex - b.active.leafIndex)
-      .map(({ name }) => name);
+  #unusedForLongest(names: readonly SessionName[]): readonly { readonly name: SessionName; readonly party: string }[] {
+    const found = names.map((name) => {
+      const session = this.#session(name);
+      return { name, active: session.active, party: this.#partyOf(session) };
+    });
+    return found.sort((a, b) => a.active.seq - b.active.seq || a.active.leafIndex - b.active.leafIndex);
   }
 
   /** Deletes the session and its replies, and returns the table position that it had. */

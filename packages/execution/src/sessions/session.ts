@@ -40,6 +40,8 @@ export interface Session {
   active: { readonly seq: number; readonly leafIndex: number };
   /** The slot since which the session waits for its turn, and its last deferred id. See `work/slot-work.ts`. */
   deferral?: { readonly sinceSeq: number; readonly ridLast: number } | undefined;
+  /** The party of its key when it last executed an operation, in a cluster with `admitsByParty`. */
+  party?: string | undefined;
 }
 
 export const newSession = (window: number): Session => ({
@@ -52,6 +54,7 @@ export const newSession = (window: number): Session => ({
   position: 0,
   active: { seq: 0, leafIndex: 0 },
   deferral: undefined,
+  party: undefined,
 });
 
 const ringBytes = (window: number): number => Math.ceil(window / 8);
@@ -208,6 +211,8 @@ function dropKept(session: Session, drops: (reply: KeptReplies) => boolean): rea
 const VERSION = 3;
 /** A record of this version also holds a deferral, after `active`. */
 const VERSION_DEFERRED = 4;
+/** Each of the two versions is this much higher if the record holds a party, as a length and UTF-16 units before the ring. */
+const WITH_PARTY = 2;
 
 /** The maximum size of an encoded integer, in bytes. */
 const VARINT_BYTES_MAX = 8;
@@ -215,11 +220,11 @@ let scratch = new Uint8Array(1 << 10);
 
 /** Encodes a session canonically, so that equal sessions give equal bytes. */
 export function encodeSession(session: Session): Uint8Array {
-  const { low, highest, ackLow, position, active, kept, deferral } = session;
+  const { low, highest, ackLow, position, active, kept, deferral, party } = session;
   const ring = highest > low && session.executed?.some((byte) => byte !== 0) === true ? session.executed : NO_RING;
-  const bytesMax = 1 + (9 + 3 * kept.length) * VARINT_BYTES_MAX + ring.length;
+  const bytesMax = 1 + (10 + 3 * kept.length + (party?.length ?? 0)) * VARINT_BYTES_MAX + ring.length;
   if (scratch.length < bytesMax) scratch = new Uint8Array(2 * bytesMax);
-  scratch[0] = deferral === undefined ? VERSION : VERSION_DEFERRED;
+  scratch[0] = (deferral === undefined ? VERSION : VERSION_DEFERRED) + (party === undefined ? 0 : WITH_PARTY);
   let at = putVarint(scratch, 1, low);
   at = putVarint(scratch, at, highest - low);
   at = putVarint(scratch, at, low - ackLow);
@@ -238,6 +243,10 @@ export function encodeSession(session: Session): Uint8Array {
     at = putVarint(scratch, at, bytes);
     previous = ridFirst;
   }
+  if (party !== undefined) {
+    at = putVarint(scratch, at, party.length);
+    for (let i = 0; i < party.length; i++) at = putVarint(scratch, at, party.charCodeAt(i));
+  }
   scratch.set(ring, at);
   return scratch.slice(0, at + ring.length);
 }
@@ -250,14 +259,16 @@ const NO_RING = new Uint8Array(0);
  * is then damaged.
  */
 export function decodeSession(bytes: Uint8Array, window: number): Session {
-  if (bytes[0] !== VERSION && bytes[0] !== VERSION_DEFERRED) throw corrupt();
+  const hasParty = (bytes[0] ?? 0) > VERSION_DEFERRED;
+  const version = (bytes[0] ?? 0) - (hasParty ? WITH_PARTY : 0);
+  if (version !== VERSION && version !== VERSION_DEFERRED) throw corrupt();
   const { next, at } = varints(bytes, 1, corrupt);
   const low = next();
   const highest = low + next();
   const ackLow = low - next();
   const position = next();
   const active = { seq: next(), leafIndex: next() };
-  const deferral = bytes[0] === VERSION_DEFERRED ? { sinceSeq: next(), ridLast: next() } : undefined;
+  const deferral = version === VERSION_DEFERRED ? { sinceSeq: next(), ridLast: next() } : undefined;
   const kept: KeptReplies[] = [];
   let previous = 0;
   for (let left = next(); left > 0; left--) {
@@ -265,6 +276,8 @@ export function decodeSession(bytes: Uint8Array, window: number): Session {
     kept.push({ ridFirst, count: next(), bytes: next() });
     previous = ridFirst;
   }
+  let party = hasParty ? "" : undefined;
+  for (let left = hasParty ? next() : 0; left > 0; left--) party += String.fromCharCode(next());
   const ring = bytes.slice(at());
   // A shorter ring is valid. It was written in an earlier epoch that had a smaller window.
   if (ring.length > ringBytes(window) || (ring.length > 0 && highest > low + 8 * ring.length)) throw corrupt();
@@ -278,6 +291,7 @@ export function decodeSession(bytes: Uint8Array, window: number): Session {
     position,
     active,
     deferral,
+    party,
   };
   return ring.length === 0 || ring.length === ringBytes(window) ? session : widened(session);
 }

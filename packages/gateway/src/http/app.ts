@@ -11,6 +11,7 @@ import { answerTo, HttpError } from "./http-error.ts";
 import { jsonResponse, readJson } from "./json.ts";
 import { openApiDocument } from "./openapi.ts";
 import type { GatewayOptions, MirrorGatewayOptions } from "./options.ts";
+import { PartyGate } from "./party-gate.ts";
 import { addRoutes } from "./routes.ts";
 import { sendPage } from "../listen/http.ts";
 import { gatewayPages, replicaMetrics, type Pages } from "../listen/pages.ts";
@@ -104,8 +105,9 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
   const { connection, note, signer, bodyBytesMax = GATEWAY_BODY_BYTES_MAX, refusalStatus = {} } = options;
   const app = new Hono();
   const guard = createGuard(options);
+  const gate = new PartyGate(options, guard);
   const streams = new EventStreams(guard);
-  const further = atOnce(options.routes?.(guard), "startGateway: `routes` must be synchronous");
+  const further = atOnce(options.routes?.(gate.forFurtherRoutes), "startGateway: `routes` must be synchronous");
   const pages = gatewayPages(
     async () => whyNotReady(await connection()) === undefined,
     async () => replicaMetrics(await connection()),
@@ -118,9 +120,9 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
     return jsonResponse({ error }, status, thrown instanceof HttpError ? thrown.headers : {});
   });
   app.use(withHeaders(options), admitting(options), limitingBody(bodyBytesMax));
-  addRoutes(app, { options, guard, streams });
+  addRoutes(app, { options, guard, gate, streams });
   const { ownMirror: mirror } = options;
-  const live = mirror && new LiveStreams({ ...options, guard, mirror });
+  const live = mirror && new LiveStreams({ ...options, guard, gate, mirror });
   if (live !== undefined)
     app.post("/query/live", (context) =>
       streamResponse(context, (outlet) => live.serve(context, () => readJson(context.req.raw), outlet)),
@@ -136,6 +138,7 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
     ),
   );
   app.all("*", async ({ req, env }) => {
+    if (further !== undefined) await gate.glance();
     const response = await further?.fetch(req.raw, env as HttpBindings);
     // The headers of a program's response may be immutable, or shared between requests.
     if (response !== undefined) return new Response(response.body, response);
@@ -148,6 +151,6 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
   });
   const fetch: GatewayApp["fetch"] = async (request, env) =>
     outlastingUpload(await app.fetch(request, env), env as HttpBindings);
-  const upgrade = createUpgrade({ options, guard, events: streams, live, bodyBytesMax });
+  const upgrade = createUpgrade({ options, guard, gate, events: streams, live, bodyBytesMax });
   return { fetch, upgrade, routes: app.routes, pages, close: () => streams.close() };
 }

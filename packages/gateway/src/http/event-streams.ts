@@ -11,6 +11,7 @@ import { HttpError, invalidRequest } from "./http-error.ts";
 import { JSON_HEADERS } from "./json.ts";
 import type { GatewayConnection } from "./options.ts";
 import { ALIVE, STREAM_HEADERS, streamResponse, type Outlet } from "./outlet.ts";
+import type { MayShow } from "./party-gate.ts";
 import { awaitQuorum } from "./quorum.ts";
 
 /** The most event streams of a gateway. A further one gets the status 503, unless another caller has more. */
@@ -65,12 +66,18 @@ function limitOf({ req }: Context): number | undefined {
   throw invalidRequest(`limit must be a number from 1 to ${GATEWAY_PAGE_EVENTS_MAX}`, "limit");
 }
 
-async function servePage(hub: EventHub, start: EventCursor | undefined, limit: number): Promise<Response> {
+async function servePage(
+  hub: EventHub,
+  start: EventCursor | undefined,
+  limit: number,
+  mayShow: MayShow,
+): Promise<Response> {
   await hub.admit(start ?? BEGINNING, WAIT_MS);
   const deadlineMs = performance.now() + WAIT_MS;
   let page: Page = { events: [], next: start ?? hub.end };
   while (page.events.length === 0 && isAfter(hub.end, page.next) && performance.now() < deadlineMs)
     page = await hub.read(page.next, WAIT_MS, limit);
+  await mayShow(page.events.at(-1)?.seq ?? 0);
   const events = page.events.map(({ text }) => text).join(",");
   const body = `{"events":[${events}],"next":"${hub.idOf(page.next)}","more":${isAfter(hub.end, page.next)}}\n`;
   return new Response(body, { headers: JSON_HEADERS });
@@ -85,20 +92,20 @@ export class EventStreams {
     this.#guard = guard;
   }
 
-  async serve(context: Context, connection: GatewayConnection): Promise<Response> {
+  async serve(context: Context, connection: GatewayConnection, mayShow: MayShow): Promise<Response> {
     const { after, from } = startOf(context.req.raw);
     const limit = limitOf(context);
     if (limit !== undefined) {
       await awaitQuorum(connection); // Otherwise an outage would look like the end of the events.
-      return servePage(await this.#hubOf(connection), after ?? from, limit);
+      return servePage(await this.#hubOf(connection), after ?? from, limit, mayShow);
     }
     // Hono answers HEAD with the handler of GET and drops the body, so a stream would never learn that nobody reads it.
     if (context.req.method === "HEAD") return context.body(null, 200, STREAM_HEADERS);
-    return streamResponse(context, (outlet) => this.stream(context, connection, outlet));
+    return streamResponse(context, (outlet) => this.stream(context, connection, outlet, mayShow));
   }
 
   /** Throws only before its first write. */
-  async stream(asked: Asked, connection: GatewayConnection, outlet: Outlet): Promise<void> {
+  async stream(asked: Asked, connection: GatewayConnection, outlet: Outlet, mayShow: MayShow): Promise<void> {
     const { after, from } = startOf(asked.req.raw);
     const hub = await this.#hubOf(connection);
     try {
@@ -114,11 +121,12 @@ export class EventStreams {
       const message = `the gateway has reached its limit of ${GATEWAY_LISTENERS_MAX} event streams; try again later`;
       throw new HttpError(503, "TOO_MANY_LISTENERS", message);
     }
-    const alive = setInterval(() => void outlet.write(ALIVE), ALIVE_MS);
+    // A key that has lost its party gives its place up, even if no event comes. It learns why when it connects again.
+    const alive = setInterval(() => void mayShow(0).then(() => outlet.write(ALIVE), outlet.drop), ALIVE_MS);
     try {
       // A consumer that loses its connection before the first event resumes from this id. A future id would be refused.
       await outlet.write(after !== undefined || hub.knows(start) ? `id: ${hub.idOf(start)}\n\n` : ALIVE);
-      await send(outlet, hub, start);
+      await send(outlet, hub, start, mayShow);
     } finally {
       clearInterval(alive);
       release();
@@ -145,16 +153,19 @@ export class EventStreams {
 }
 
 /** Sends events until the consumer is gone or the hub fails. It never rejects. */
-async function send(outlet: Outlet, hub: EventHub, start: EventCursor): Promise<void> {
+async function send(outlet: Outlet, hub: EventHub, start: EventCursor, mayShow: MayShow): Promise<void> {
   try {
     for (let cursor = start; !outlet.signal.aborted; ) {
       const { events, next } = await untilAborted(hub.read(cursor, READ_MS), outlet.signal);
       cursor = next;
       const text = events.map((event) => `id: ${hub.idOf(event)}\ndata: ${event.text}\n\n`).join("");
-      if (text !== "") await outlet.write(text);
+      if (text === "") continue;
+      await mayShow(events.at(-1)?.seq ?? 0);
+      await outlet.write(text);
     }
   } catch (error) {
     // After any other failure the stream just ends, and the consumer resumes.
-    if (error instanceof HttpError && !outlet.signal.aborted) await outlet.write(failureText(error));
+    const isFinal = error instanceof HttpError && !["KEY_NEEDED", "UNAVAILABLE"].includes(error.code);
+    if (isFinal && !outlet.signal.aborted) await outlet.write(failureText(error));
   }
 }

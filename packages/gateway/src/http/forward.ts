@@ -38,6 +38,14 @@ function failed(error: unknown, cluster: ClusterConfig): ForwardedOutcome {
   return { status: error.code === "NOT_EXECUTED" ? "not-executed" : "unknown", code, message: error.message, ...proof };
 }
 
+/** Returns the key that a bundle names. The client checks its signature before the bundle takes a place. */
+export function signerOf(bundle: Uint8Array, { epochs }: GatewayConnection): Uint8Array {
+  const decoded = epochs.current.codec.decodeBundle(bundle);
+  if (decoded.ok) return decoded.value.publicKey;
+  const problem = `these are not the bytes of a signed bundle of this cluster: ${decoded.rejection.detail}`;
+  throw new NarsesError("FRAME_INVALID", problem);
+}
+
 /**
  * Forwards a signed bundle, as `POST /forward` does, and returns the outcome of each operation.
  * @throws HttpError CLUSTER_UNREACHABLE, and the errors of the client's `forward`.

@@ -80,14 +80,14 @@ export interface Guard extends GatewayGuard {
   admit(asked: Asked, cost: number): void;
   /** Names the caller of a request that was allowed. */
   callerOf(asked: Asked): Caller;
-  /** Admits a reader of events, who may have a ticket in place of a token. */
-  allowEvents(asked: Asked): void;
+  /** Checks the token of a reader. A reader of events may have a ticket instead. */
+  checkReader(asked: Asked): void;
   /** Adds to the cost of a request that was allowed. */
   charge(asked: Asked, cost: number): void;
 }
 
 /** Only `/events` checks a ticket. */
-function ticketIn({ url }: Request): string | undefined {
+export function ticketIn({ url }: Request): string | undefined {
   const { pathname, searchParams } = new URL(url);
   return pathname === "/events" ? (searchParams.get("ticket") ?? undefined) : undefined;
 }
@@ -106,7 +106,10 @@ export function createGuard({ tokens, rate, behindProxy }: GatewayOptions): Guar
     admit: ({ env }, cost) => checkRate(env, cost),
     callerOf({ req, env }) {
       // A ticket is checked in place of the token, and its second part stands for the token that it came from.
-      const token = tokens && (ticketIn(req.raw)?.split(".")[1] ?? nameOfToken(tokenOf(req.raw) ?? ""));
+      // A made-up token must not count as a caller of its own, and a signed request may have one.
+      const given = tokenOf(req.raw) ?? "";
+      const name = tokens?.roleOf(given) === undefined ? "" : nameOfToken(given);
+      const token = tokens && (ticketIn(req.raw)?.split(".")[1] ?? name);
       // A proxy appends the address that it sees. Anything before that is the caller's own claim.
       const forwarded = behindProxy === true ? req.raw.headers.get("x-forwarded-for")?.split(",").at(-1) : undefined;
       return [token ?? "", networkOf(forwarded?.trim() ?? addressOf(env))];
@@ -115,8 +118,7 @@ export function createGuard({ tokens, rate, behindProxy }: GatewayOptions): Guar
       checkRate(env, cost);
       if (tokens !== undefined) checkToken(req.raw, tokens, needed);
     },
-    allowEvents({ req, env }) {
-      checkRate(env, 1);
+    checkReader({ req }) {
       if (tokens === undefined) return;
       const ticket = ticketIn(req.raw);
       if (ticket === undefined) return checkToken(req.raw, tokens, "reader");

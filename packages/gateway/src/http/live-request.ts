@@ -62,6 +62,13 @@ export function verifiedRequest({ questions, signed }: Body, ownId: string): Liv
   return { questions: payloads, publicKey: fromHex(publicKey as string), isForwarded: true };
 }
 
+/** Returns the key of a proof from `keyProofs`. @throws HttpError if the proof is wrong or too old. */
+export function provenKey(proof: string, clusterId: string): Uint8Array {
+  const [, publicKey, time, signature] = proof.split(".");
+  const signed = { clusterId, time: Number(time), publicKey, signature };
+  return verifiedRequest({ questions: [], signed }, clusterId).publicKey;
+}
+
 /** Returns the hashes of the answers that the caller already has, by the index of their questions. */
 export function heldIn({ signed }: Body): readonly unknown[] {
   const { held } = (signed ?? {}) as Record<string, unknown>;

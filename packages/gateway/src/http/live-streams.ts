@@ -19,6 +19,7 @@ import { LiveChanges } from "./live-changes.ts";
 import { encodedQuestion, heldIn, liveBodyOf, verifiedRequest } from "./live-request.ts";
 import type { GatewayMirror, GatewayOptions } from "./options.ts";
 import { ALIVE, type Outlet } from "./outlet.ts";
+import type { MayShow, PartyGate } from "./party-gate.ts";
 import { awaitQuorum } from "./quorum.ts";
 
 /** The most streams of live answers of a gateway. A further one gets the status 503, unless another caller has more. */
@@ -26,7 +27,14 @@ export const GATEWAY_LIVE_STREAMS_MAX = 300;
 
 interface Parts extends GatewayOptions {
   readonly guard: Guard;
+  readonly gate: PartyGate;
   readonly mirror: GatewayMirror;
+}
+
+interface Allowed {
+  readonly request: LiveRequest;
+  /** The mirror checks the key before each answer. An unsigned request must also go on naming that key. */
+  readonly mayShow?: MayShow | undefined;
 }
 
 /** Gives the changes of a stream's questions to `listener`, which throws if one is wrong. */
@@ -60,10 +68,10 @@ export class LiveStreams {
 
   /** Throws only before its first write. */
   async serve(asked: Asked, readBody: () => Promise<unknown>, outlet: Outlet, source?: ChangeSource): Promise<void> {
-    const { guard, connection } = this.#parts;
-    guard.allow(asked, "reader", ORDERED_COST);
+    const { guard, gate, connection } = this.#parts;
+    await gate.allowPublic(asked, "reader", ORDERED_COST);
     const body = liveBodyOf(await readBody());
-    const request = await this.#requestOf(asked, body);
+    const { request, mayShow } = await this.#requestOf(asked, body);
     const current = await connection();
     await awaitQuorum(current);
     const caller = [...guard.callerOf(asked), toHex(request.publicKey)];
@@ -77,12 +85,12 @@ export class LiveStreams {
       releaseQuestions = this.#takeQuestions(caller, request.questions.length, outlet);
       const changes = new LiveChanges(request, current.epochs.clusterId);
       source?.((change) => {
-        guard.allow(asked, "reader", change.body === undefined ? 1 : ORDERED_COST);
+        guard.admit(asked, change.body === undefined ? 1 : ORDERED_COST);
         changes.add(change);
         releaseQuestions?.();
         releaseQuestions = this.#takeQuestions(caller, changes.count, outlet);
       });
-      await this.#send(request, heldIn(body), outlet, source && (() => changes.next()));
+      await this.#send({ request, mayShow }, heldIn(body), outlet, source && (() => changes.next()));
     } finally {
       releaseStream();
       releaseQuestions?.();
@@ -100,15 +108,18 @@ export class LiveStreams {
   }
 
   /** A request needs the role that the same question needs when it is ordered, at `/forward` or at `/query`. */
-  async #requestOf(asked: Asked, body: ReturnType<typeof liveBodyOf>): Promise<LiveRequest> {
-    const { guard, mirror, connection } = this.#parts;
+  async #requestOf(asked: Asked, body: ReturnType<typeof liveBodyOf>): Promise<Allowed> {
+    const { gate, mirror, connection } = this.#parts;
     if (body.signed !== undefined) {
-      guard.allow(asked, "writer", 0);
-      return verifiedRequest(body, (await connection()).epochs.clusterId);
+      await gate.allowPublic(asked, "writer", 0);
+      const request = verifiedRequest(body, (await connection()).epochs.clusterId);
+      await gate.allowSigner(() => request.publicKey);
+      return { request };
     }
+    const mayShow = await gate.allowToken(asked, "reader", 0);
     const publicKey = await mirror.callerOf(tokenOf(asked.req.raw));
     if (publicKey !== undefined)
-      return { questions: body.questions.map(encodedQuestion), publicKey, isForwarded: false };
+      return { request: { questions: body.questions.map(encodedQuestion), publicKey, isForwarded: false }, mayShow };
     throw new HttpError(
       403,
       "ACCESS_DENIED",
@@ -117,14 +128,15 @@ export class LiveStreams {
   }
 
   async #send(
-    request: LiveRequest,
+    { request, mayShow }: Allowed,
     held: readonly unknown[],
     outlet: Outlet,
     nextChange: (() => Promise<LiveChange>) | undefined,
   ): Promise<void> {
     const { mirror, note } = this.#parts;
     let alive: NodeJS.Timeout | undefined;
-    const send = (update: LiveUpdate): Promise<void> => {
+    const send = async (update: LiveUpdate): Promise<void> => {
+      if (mayShow !== undefined) await mayShow(0);
       const news = alive === undefined ? withoutHeld(update, held) : update;
       alive ??= setInterval(() => void outlet.write(ALIVE), ALIVE_MS);
       return outlet.write(eventOf(news, request));

@@ -116,6 +116,11 @@ export interface GatewayMirror {
     signal: AbortSignal,
   ) => Promise<{ readonly seq: number; readonly bytes: Uint8Array }>;
   readonly stream: LiveStream;
+  /** Rejects with ACCESS_DENIED unless the key has a party. Without this method, a cluster of parties gets no data. */
+  readonly admit?: (
+    publicKey: Uint8Array,
+    state: { readonly isLatest?: boolean; readonly atLeastSeq?: number },
+  ) => Promise<void>;
 }
 
 /** The options with which the commands of Narses start a gateway. No release promises `ownMirror`. */

@@ -5,11 +5,12 @@ import { NarsesError } from "@narses/core";
 import type { Hono } from "hono";
 import { receiptDocument } from "./receipts.ts";
 import type { EventStreams } from "./event-streams.ts";
-import { forwardBundle } from "./forward.ts";
+import { forwardBundle, signerOf } from "./forward.ts";
 import { ORDERED_COST, tokenOf, type Guard } from "./guard.ts";
 import { HttpError, invalidRequest } from "./http-error.ts";
 import { jsonResponse, readJson } from "./json.ts";
 import type { GatewayConnection, GatewayOptions } from "./options.ts";
+import type { MayShow, PartyGate } from "./party-gate.ts";
 import { awaitQuorum, executedSeq, whyNotReady } from "./quorum.ts";
 import { addSigningRoutes } from "./signing-routes.ts";
 import { GATEWAY_TICKET_AGE_MS_MAX, hashOf, ticketOf } from "../listen/tickets.ts";
@@ -17,6 +18,7 @@ import { GATEWAY_TICKET_AGE_MS_MAX, hashOf, ticketOf } from "../listen/tickets.t
 export interface RouteParts {
   readonly options: GatewayOptions;
   readonly guard: Guard;
+  readonly gate: PartyGate;
   readonly streams: EventStreams;
 }
 
@@ -32,7 +34,12 @@ async function statusOf(connection: GatewayConnection): Promise<object> {
   return { name, clusterId: epochs.clusterId, epoch, head, replicas };
 }
 
-async function receiptAt(text: string, operation: string | undefined, connection: GatewayConnection): Promise<object> {
+async function receiptAt(
+  text: string,
+  operation: string | undefined,
+  connection: GatewayConnection,
+  mayShow: MayShow,
+): Promise<object> {
   const cursor = parseCursor(text);
   if (cursor === undefined || (cursor.index === Infinity) !== (operation !== undefined) || cursor.seq === 0)
     throw invalidRequest("name an event, as in /receipts/7:0, or an operation, as in /receipts/7?operation=0", "id");
@@ -41,7 +48,9 @@ async function receiptAt(text: string, operation: string | undefined, connection
   checkHistory(connection.epochs, cursor);
   const place = operation === undefined ? cursor : { seq: cursor.seq, operation: Number(operation) };
   try {
-    return receiptDocument(await (connection.client as AppClient).receipt(place), connection.epochs.file);
+    const receipt = await (connection.client as AppClient).receipt(place);
+    await mayShow(cursor.seq);
+    return receiptDocument(receipt, connection.epochs.file);
   } catch (error) {
     const reason = error instanceof NarsesError ? error.data["reason"] : undefined;
     const { message } = error as Error;
@@ -58,11 +67,11 @@ function newTicket(request: Request, { tokens }: GatewayOptions): object {
   return { ticket: ticketOf(hashOf(tokenOf(request) ?? ""), expires), expires };
 }
 
-export function addRoutes(app: Hono, { options, guard, streams }: RouteParts): void {
+export function addRoutes(app: Hono, { options, guard, gate, streams }: RouteParts): void {
   const { connection, signer, status } = options;
-  if (signer !== undefined) addSigningRoutes(app, guard, signer, options);
+  if (signer !== undefined) addSigningRoutes(app, { guard, gate }, signer, options);
   app.post("/forward", async (context) => {
-    guard.allow(context, "writer", ORDERED_COST);
+    await gate.allowPublic(context, "writer", ORDERED_COST);
     const { bundle, epoch } = ((await readJson(context.req.raw)) ?? {}) as {
       readonly bundle?: unknown;
       readonly epoch?: unknown;
@@ -74,26 +83,30 @@ export function addRoutes(app: Hono, { options, guard, streams }: RouteParts): v
       const message = `the cluster is in epoch ${current}; read it from /cluster, and send the bundle again`;
       throw new HttpError(409, "EPOCH_STALE", message, "epoch");
     }
-    return jsonResponse({ outcomes: await forwardBundle(await connection(), Buffer.from(bundle, "base64")) });
+    const bytes = Buffer.from(bundle, "base64");
+    await gate.allowSigner(async () => signerOf(bytes, await connection()));
+    return jsonResponse({ outcomes: await forwardBundle(await connection(), bytes) });
   });
   app.get("/events", async (context) => {
-    guard.allowEvents(context);
-    return streams.serve(context, await connection());
+    const mayShow = await gate.allowReader(context, 1);
+    return streams.serve(context, await connection(), mayShow);
   });
-  app.post("/events/ticket", (context) => {
-    guard.allow(context, "reader", 1);
+  app.post("/events/ticket", async (context) => {
+    await gate.allowToken(context, "reader", 1);
     return jsonResponse(newTicket(context.req.raw, options));
   });
   app.get("/receipts/:id", async (context) => {
-    guard.allow(context, "reader", ORDERED_COST);
-    return jsonResponse(await receiptAt(context.req.param("id"), context.req.query("operation"), await connection()));
+    const mayShow = await gate.allowReader(context, ORDERED_COST);
+    return jsonResponse(
+      await receiptAt(context.req.param("id"), context.req.query("operation"), await connection(), mayShow),
+    );
   });
   app.get("/cluster", async (context) => {
-    guard.allow(context, "reader", 1);
+    await gate.allowPublic(context, "reader", 1);
     return jsonResponse((await connection()).epochs.file);
   });
   app.get("/status", async (context) => {
-    guard.allow(context, "reader", 1);
+    await gate.allowPublic(context, "reader", 1);
     return jsonResponse(await (status?.() ?? statusOf(await connection())));
   });
 }

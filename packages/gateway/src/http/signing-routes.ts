@@ -9,6 +9,7 @@ import { answerTo, HttpError, invalidRequest } from "./http-error.ts";
 import { jsonResponse, readJson } from "./json.ts";
 import type { GatewaySigner, MirrorGatewayOptions, SignedAnswer } from "./options.ts";
 import { whileConnected } from "./outlet.ts";
+import type { PartyGate } from "./party-gate.ts";
 import { awaitQuorum } from "./quorum.ts";
 
 /** The most operations in one request to `/submit-many`. A longer list gets the status 400. */
@@ -87,16 +88,21 @@ async function query(
   return { ...bodyOf(context, answer), consistency, ...(consistency !== asked && { fallback }) };
 }
 
-export function addSigningRoutes(app: Hono, guard: Guard, signer: GatewaySigner, options: MirrorGatewayOptions): void {
+export function addSigningRoutes(
+  app: Hono,
+  { guard, gate }: { readonly guard: Guard; readonly gate: PartyGate },
+  signer: GatewaySigner,
+  options: MirrorGatewayOptions,
+): void {
   const { note, refusalStatus = {} } = options;
   app.post("/submit", async (context) => {
-    guard.allow(context, "writer", ORDERED_COST);
+    await gate.allowToken(context, "writer", ORDERED_COST);
     const { raw } = context.req;
     const key = checkedKey(context.req.header("idempotency-key"), "idempotency-key");
     return jsonResponse(bodyOf(context, await signer.submit(await readJson(raw), key, { token: tokenOf(raw) })));
   });
   app.post("/submit-many", async (context) => {
-    guard.allow(context, "writer", ORDERED_COST);
+    await gate.allowToken(context, "writer", ORDERED_COST);
     const { raw } = context.req;
     if (raw.headers.has("idempotency-key"))
       throw invalidRequest("give each entry its own idempotencyKey instead of this header", "idempotency-key");
@@ -121,8 +127,8 @@ export function addSigningRoutes(app: Hono, guard: Guard, signer: GatewaySigner,
   const reads = new FairShare(WAITING_READS_MAX);
   const overloaded = (): HttpError =>
     new HttpError(503, "OVERLOADED", `${WAITING_READS_MAX} reads already wait for the gateway; try again later`);
-  app.post("/query", (context) => {
-    guard.allow(context, "reader", ORDERED_COST);
+  app.post("/query", async (context) => {
+    await gate.allowToken(context, "reader", ORDERED_COST);
     return whileConnected(context, async (signal, abort) => {
       const release = reads.take(guard.callerOf(context), 1, () => abort(overloaded()));
       if (release === undefined) throw overloaded();

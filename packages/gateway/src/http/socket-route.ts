@@ -12,6 +12,7 @@ import { checkSender, type Asked, type Guard } from "./guard.ts";
 import { answerTo, HttpError, invalidRequest } from "./http-error.ts";
 import type { LiveStreams } from "./live-streams.ts";
 import type { GatewayOptions } from "./options.ts";
+import type { PartyGate } from "./party-gate.ts";
 import { SocketOutlet } from "./socket-outlet.ts";
 
 /** A gateway closes a WebSocket on which no stream has begun for this long. */
@@ -27,6 +28,7 @@ const CLOSING_MS = 1_000;
 export interface SocketParts {
   readonly options: GatewayOptions;
   readonly guard: Guard;
+  readonly gate: PartyGate;
   readonly events: EventStreams;
   readonly live: LiveStreams | undefined;
   readonly bodyBytesMax: number;
@@ -116,7 +118,7 @@ class Session {
   }
 
   async #serve({ path, token, body }: Message, outlet: SocketOutlet): Promise<void> {
-    const { options, guard, events, live } = this.#parts;
+    const { options, gate, events, live } = this.#parts;
     if (typeof path !== "string" || !/^\/[\x21-\x7e]*$/.test(path))
       throw invalidRequest("path must be that of a stream, such as /events?from=1", "path");
     const headers = headersOf(this.#incoming);
@@ -126,8 +128,8 @@ class Session {
     if (pathname === "/query/live" && live !== undefined)
       return live.serve(asked, () => Promise.resolve(body), outlet, outlet.changes);
     if (pathname !== "/events") throw new HttpError(404, "NOT_FOUND", `there is no stream ${pathname.slice(0, 200)}`);
-    guard.allowEvents(asked);
-    return events.stream(asked, await options.connection(), outlet);
+    const mayShow = await gate.allowReader(asked, 1);
+    return events.stream(asked, await options.connection(), outlet, mayShow);
   }
 }
 

@@ -16,6 +16,9 @@ export const nameOfToken = (token: string): string => nameOf(hashOf(token));
 export const ticketOf = (tokenHash: Buffer, expires: number): string =>
   `${expires}.${nameOf(tokenHash)}.${macOf(tokenHash, `events ${expires}`)}`;
 
+/** Returns whether the ticket names this token. It does not check the ticket. */
+export const isTicketOf = (tokenHash: Buffer, ticket: string): boolean => ticket.split(".", 2)[1] === nameOf(tokenHash);
+
 export function createTicketCheck(tokenHashes: readonly Buffer[]): (ticket: string) => boolean {
   const byName = new Map(tokenHashes.map((hash) => [nameOf(hash), hash]));
   return (ticket) => {

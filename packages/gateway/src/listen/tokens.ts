@@ -6,7 +6,7 @@ import { timingSafeEqual } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { CommandError, EXIT } from "@narses/core/internal";
-import { createTicketCheck, hashOf } from "./tickets.ts";
+import { createTicketCheck, hashOf, isTicketOf } from "./tickets.ts";
 
 /** The rank of each role. A role has the rights of all lower ranks. */
 const RANKS = { reader: 0, writer: 1, payer: 1, operator: 2 } as const;
@@ -34,6 +34,7 @@ export interface Tokens {
 /** Tokens whose lines may name the file of a signing key. */
 export interface KeyedTokens extends Tokens {
   readonly keyFiles: ReadonlySet<string>;
+  /** It also takes a ticket that has been checked. */
   keyFileOf(token: string): string | undefined;
 }
 
@@ -110,6 +111,6 @@ export function parseTokens(text: string, refuse: (problem: string) => Error, ke
     roleOf: (token) => find(token)?.role,
     admitsTicket: createTicketCheck(known.map(({ hash }) => hash)),
     keyFiles: new Set(known.flatMap(({ keyFile }) => keyFile ?? [])),
-    keyFileOf: (token) => find(token)?.keyFile,
+    keyFileOf: (token) => (find(token) ?? known.find(({ hash }) => isTicketOf(hash, token)))?.keyFile,
   };
 }

@@ -60,9 +60,10 @@ export interface CreateClusterOptions {
   readonly genesis?: unknown;
   /**
    * Which keys may submit operations. With "open", the default, any key may submit and the application decides. With
-   * "listed", only the admin's key and `clientKeys` may.
+   * "listed", only the admin's key and `clientKeys` may. With "application", only the keys to which `partyOf` of the
+   * state machine gives a party may submit and read.
    */
-  readonly clients?: "open" | "listed";
+  readonly clients?: "open" | "listed" | "application";
   /**
    * Which keys may read: any ("open"), the admin's and `clientKeys` ("listed"), or those that `mayRead` of the state
    * machine admits ("application"). The default is the value of `clients`.
@@ -249,13 +250,16 @@ function configOf(
     epoch: options.epoch,
     f,
     replicas,
-    clients,
+    clients: clients === "application" ? "open" : clients,
     reads,
     ...(options.admins !== undefined && { admins: options.admins }),
     clientKeys: clients === "listed" || reads === "listed" ? [...new Set([admin, ...clientKeys])] : clientKeys,
     ...(appVersion !== undefined && { appVersion }),
     ...(appHash !== undefined && { appHash }),
-    parameters: newParameters(engine, options.parameters),
+    parameters: newParameters(
+      engine,
+      clients === "application" ? { ...options.parameters, admitsByParty: true } : options.parameters,
+    ),
     genesis: typeof genesis === "function" ? (genesis as (admin: string) => unknown)(admin) : genesis,
   };
   return parseCluster(file, "new cluster");

@@ -133,7 +133,7 @@ export function openSupervision(
   };
   return {
     limitMs,
-    within: (run) => within(limitMs, run),
+    within: (run, ownMs = limitMs) => within(Math.min(ownMs, limitMs), run),
     earlier,
     note(next) {
       const isWritten = file !== undefined && next.seq === announced?.seq && next.operation === undefined;

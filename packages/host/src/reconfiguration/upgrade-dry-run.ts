@@ -10,8 +10,9 @@ import { toHex, type Block, type Bundle, type ClusterConfig } from "@narses/core
 import type { Epochs } from "@narses/client";
 import * as z from "zod";
 import { CallError, createTimeShare } from "@narses/runtime";
-import { changeSchema, rehearseUpgrade, type Rehearsed, type Rehearsing } from "@narses/execution";
+import { appVersionIn, changeSchema, rehearseUpgrade, type Rehearsed, type Rehearsing } from "@narses/execution";
 import { DRY_RUN_BURST_MS, DRY_RUN_SHARE, DRY_RUNS_MAX } from "../limits.ts";
+import { within } from "../home/time-limit.ts";
 import { authorisePreflight } from "./preflight.ts";
 
 export type Rehearsal = Rehearsed & { readonly seq: number; readonly ms: number };
@@ -39,6 +40,10 @@ const bundleWith = ({ batch }: Block, cue: string): Bundle | undefined =>
     operations.some(({ kind, payload }) => kind === "change" && Buffer.from(payload).includes(cue)),
   );
 
+/** `partyOf` reads so little that only a loop of its own can take this long. */
+const PARTY_TRIAL_MS = 5_000;
+const withinPartyLimit = <T>(run: () => T): { readonly value: T } | undefined => within(PARTY_TRIAL_MS, run);
+
 export function createUpgradeDryRuns(options: DryRunOptions): UpgradeDryRuns {
   const { epochs, nowMs } = options;
   const time = createTimeShare(DRY_RUN_SHARE, DRY_RUN_BURST_MS, nowMs);
@@ -63,10 +68,15 @@ export function createUpgradeDryRuns(options: DryRunOptions): UpgradeDryRuns {
       for (const [cue, wanted] of byCue) {
         const bundle = wanted.outcome === null ? bundleWith(block, cue) : undefined;
         if (bundle === undefined || time.waitMs > 0) continue;
-        const { appVersion = 1, appHash, reads, admins } = wanted.next;
+        const { appVersion = appVersionIn(options.state), appHash, reads, admins, parameters } = wanted.next;
         const { seq, timestampMs } = block.header;
         const keys = [toHex(bundle.publicKey), ...(admins?.keys ?? []), ...epochs.current.cluster.clientKeys];
-        const readers = reads === "application" ? { keys, seq, time: timestampMs } : undefined;
+        const byParty = {
+          next: parameters.admitsByParty === true,
+          current: epochs.current.cluster.parameters.admitsByParty === true,
+        };
+        const known = { keys, seq, time: timestampMs, byParty, within: withinPartyLimit };
+        const readers = reads === "application" ? known : undefined;
         const startedMs = nowMs();
         wanted.outcome = {
           ...time.run(() => rehearseUpgrade({ ...options, readers }, appVersion, appHash)),

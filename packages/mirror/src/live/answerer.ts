@@ -11,7 +11,8 @@ import {
 import type { Epochs, Timers } from "@narses/client";
 import { explainDenial, type Asker } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
-import { meterFor, RESULT_BYTES_MAX, runQuery } from "@narses/execution";
+import { appVersionIn, meterFor, RESULT_BYTES_MAX, runQuery } from "@narses/execution";
+import { partyIn } from "@narses/execution/internal";
 import { silentLogger } from "@narses/runtime";
 import { clientIdOf, decodeResult, encodePayload, encodeResult } from "@narses/wire";
 import type { LocalChain } from "../follow/local-chain.ts";
@@ -55,11 +56,15 @@ export interface AnswererParts {
 
 type Handler = (question: unknown, context: QueryContext) => unknown;
 
+/** Returns an encoded result. */
+type Perform = typeof runQuery;
+
 interface Run {
   readonly app: Application;
   readonly question: Uint8Array;
   readonly asker: Asker;
   readonly reads: ReadSet | undefined;
+  readonly perform: Perform;
 }
 
 const unlimited: TimeLimit = (_, run) => ({ value: run() });
@@ -87,14 +92,14 @@ export class Answerer {
     return this.#run(app.query?.bind(app) as Handler | undefined, question, asker, reads);
   }
 
-  /** @throws NarsesError ACCESS_DENIED unless the caller may ask now, and UNAVAILABLE if `mayRead` fails. */
+  /** @throws NarsesError ACCESS_DENIED unless the caller may ask now, and UNAVAILABLE if the application cannot tell. */
   admit(asker: Asker, reads?: ReadSet): void {
     const { cluster } = this.#parts.epochs.current;
     const key = toHex(asker.publicKey);
     // A reader may forward the question of any key that may submit, as it does with an ordered one.
     const mustBeListed = cluster.clients === "listed" || (cluster.reads === "listed" && !asker.isForwarded);
     const isKnown = !mustBeListed || cluster.clientKeys.includes(key);
-    if (isKnown && (cluster.reads !== "application" || this.#mayRead(asker, reads))) return;
+    if (isKnown && (cluster.reads !== "application" || this.#isAdmitted(asker, reads))) return;
     throw new NarsesError("ACCESS_DENIED", explainDenial(cluster, key), { publicKey: key });
   }
 
@@ -103,16 +108,47 @@ export class Answerer {
     this.#ended.clear();
   }
 
-  #mayRead(asker: Asker, reads: ReadSet | undefined): boolean {
+  #isAdmitted(asker: Asker, reads: ReadSet | undefined): boolean {
+    const byParty = this.#parts.epochs.current.cluster.parameters.admitsByParty === true;
+    const result = decodeResult(byParty ? this.#hasParty(asker, reads) : this.#mayRead(asker, reads));
+    if (result.ok && result.value.status === "ok") return result.value.value === true;
+    const judge = byParty ? "partyOf" : "mayRead";
+    throw new NarsesError("UNAVAILABLE", `${judge} has failed, so the key is refused; see the log of the mirror`);
+  }
+
+  #mayRead(asker: Asker, reads: ReadSet | undefined): Uint8Array {
     const handler: Handler = (_, context) =>
       atOnce(this.#parts.app.mayRead?.(new Uint8Array(asker.publicKey), context), "mayRead must be synchronous") ===
       true;
-    const result = decodeResult(this.#run(handler, NO_QUESTION, asker, reads));
-    if (result.ok && result.value.status === "ok") return result.value.value === true;
-    throw new NarsesError("UNAVAILABLE", "mayRead has failed, so the key is refused; see the log of the mirror");
+    return this.#run(handler, NO_QUESTION, asker, reads);
   }
 
-  #run(handler: Handler | undefined, question: Uint8Array, asker: Asker, reads: ReadSet | undefined): Uint8Array {
+  #hasParty(asker: Asker, reads: ReadSet | undefined): Uint8Array {
+    const { app, logger } = this.#parts;
+    const noting: Application = {
+      apply: () => undefined,
+      partyOf(key, context) {
+        if (app.partyOf === undefined) throw new TypeError("the application has no function partyOf");
+        return app.partyOf(key, reads ? Object.assign(context, { store: reads.noting(context.store) }) : context);
+      },
+    };
+    const perform: Perform = (_, context) => {
+      const version = appVersionIn(context.state);
+      const { party, failure } = partyIn({ ...context, app: noting, version }, asker.publicKey);
+      if (failure === undefined) return encodeResult({ status: "ok", value: party !== undefined });
+      logger.error({ stack: failure }, "partyOf failed, so the key is refused");
+      return FAILED;
+    };
+    return this.#run(undefined, NO_QUESTION, asker, reads, perform);
+  }
+
+  #run(
+    handler: Handler | undefined,
+    question: Uint8Array,
+    asker: Asker,
+    reads: ReadSet | undefined,
+    perform: Perform = runQuery,
+  ): Uint8Array {
     const { timers, logger } = this.#parts;
     const name = (): string => toHex(asker.publicKey) + toHex(hasher.sha256(question));
     for (const [ended, untilMs] of this.#ended) if (untilMs <= timers.now()) this.#ended.delete(ended);
@@ -122,7 +158,7 @@ export class Answerer {
         ? (asked, context) => handler(asked, Object.assign(context, { store: reads.noting(context.store) }))
         : handler;
     const app = { apply: () => undefined, ...(query && { query }) } as Application;
-    const bytes = this.#parts.use((chain) => this.#runLimited(chain, { app, question, asker, reads }));
+    const bytes = this.#parts.use((chain) => this.#runLimited(chain, { app, question, asker, reads, perform }));
     if (bytes !== undefined) return bytes;
     logger.error(
       {},
@@ -132,7 +168,7 @@ export class Answerer {
     return OUT_OF_TIME;
   }
 
-  #runLimited(chain: LocalChain, { app, question, asker, reads }: Run): Uint8Array | undefined {
+  #runLimited(chain: LocalChain, { app, question, asker, reads, perform }: Run): Uint8Array | undefined {
     const { epochs, timers, logger, within = unlimited } = this.#parts;
     const { state, ordered, place } = chain.reading();
     const untilMs = timers.now() + this.limitMs;
@@ -169,7 +205,7 @@ export class Answerer {
     const info = { logger: { ...silentLogger, error }, bytesMax: RESULT_BYTES_MAX, seq: place.seq, executionVersion };
     try {
       // A handler may change its question, which is asked again later.
-      const ran = within(this.limitMs + GRACE_MS, () => runQuery(new Uint8Array(question), context, info));
+      const ran = within(this.limitMs + GRACE_MS, () => perform(new Uint8Array(question), context, info));
       // The store's cache may then be half updated.
       if (isInStore)
         this.#parts.stop(

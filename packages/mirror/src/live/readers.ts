@@ -78,6 +78,26 @@ export class Readers {
     }
   }
 
+  /**
+   * Checks a key as a question would be checked. The mirror catches up before it denies the key, which may be new.
+   * @throws NarsesError ACCESS_DENIED, UNAVAILABLE or TIMEOUT.
+   */
+  async admit(
+    publicKey: Uint8Array,
+    { isLatest = false, atLeastSeq = 0 }: { readonly isLatest?: boolean; readonly atLeastSeq?: number },
+  ): Promise<void> {
+    const { mirror } = this.#parts;
+    const asker = { publicKey, isForwarded: true };
+    if (atLeastSeq > mirror.seq) await mirror.sync({ consistency: "local", atLeastSeq, timeoutMs: SYNC_MS });
+    try {
+      if (!isLatest) return this.#answerer.admit(asker);
+    } catch (error) {
+      if (!(error instanceof NarsesError)) throw error;
+    }
+    await this.#sync();
+    this.#answerer.admit(asker);
+  }
+
   readonly stream: LiveStream = async (request, send, signal, nextChange) => {
     let held = 0;
     const hold = (more: number): void => {

@@ -1,5 +1,5 @@
 /** A request timeout has 10 ticks here, and a term 100. View 1 begins after slot 1, which some replica has not executed. */
-import { type Parameters, seqNum, view } from "@narses/core";
+import { type Effect, type Parameters, seqNum, view } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import {
   batchOf,
@@ -105,7 +105,7 @@ describe("a successor whose NEW-VIEW is late", () => {
   /** Replica 3 has executed slot 1. All others ask for the view, and report that they have executed up to `done`. */
   const ask = (b: Bench, v: number, done: number, senders = [0, 1, 2]) =>
     senders.flatMap((id) => b.from(id, { type: "view-change", signed: viewChangeOf(id, v, [], GENESIS, done) }));
-  const causesIn = (effects: ReturnType<typeof ask>) => only("view-left", effects).map(({ code }) => code);
+  const causesIn = (effects: readonly Effect[]) => only("view-left", effects).map(({ code }) => code);
 
   function rotating(): Bench {
     const b = backup();

@@ -78,7 +78,8 @@ export class Access {
       const { cluster } = readers;
       return new CallError(ACCESS_DENIED, explainDenial(cluster, identity.key), { epoch: cluster.epoch });
     }
-    const problem = "this replica cannot decide now whether the key may read: it is catching up, or mayRead failed";
+    const judge = readers.cluster.parameters.admitsByParty === true ? "partyOf" : "mayRead";
+    const problem = `this replica cannot decide now whether the key may read: it is catching up, or ${judge} failed`;
     return new CallError("UNAVAILABLE", `${problem}. Ask another replica, or use the key of a replica`);
   }
 

@@ -3,6 +3,7 @@ import { atOnce, describeError, fromHex, type Application, type ClusterConfig, t
 import { appVersionIn, endLease, leaseReader, type Executor } from "@narses/execution";
 import type { ReplicaParts } from "../parts.ts";
 import { createLogLimiter, type LogLimiter } from "../telemetry/log.ts";
+import type { Parties, Standing } from "./parties.ts";
 
 /** "unknown" means that this replica cannot judge the key now. It shows nothing, and the client may try again. */
 export type ReadVerdict = "admitted" | "denied" | "unknown";
@@ -11,6 +12,7 @@ export type ReaderParts = Pick<ReplicaParts, "cluster" | "epochs" | "app" | "sta
 
 export interface ReaderSources {
   readonly executor: Pick<Executor, "head">;
+  readonly parties: Pick<Parties, "of">;
   /** Returns true while the state is in doubt or is being replaced. */
   readonly isHalted: () => boolean;
   /** The slot that this replica had reached before it was restarted. */
@@ -24,6 +26,9 @@ interface KeyLists {
 }
 
 const RETURNED_PROMISE = "mayRead of a state machine returned a promise: it must be synchronous";
+
+const verdictOf = ({ party, hasFailed }: Standing): ReadVerdict =>
+  party === undefined ? (hasFailed ? "unknown" : "denied") : "admitted";
 
 export class Readers {
   readonly #parts: ReaderParts;
@@ -95,6 +100,7 @@ export class Readers {
 
   #askApplication(key: string): ReadVerdict {
     try {
+      if (this.cluster.parameters.admitsByParty === true) return verdictOf(this.#sources.parties.of(key));
       return this.#mayRead(key) ? "admitted" : "denied";
     } catch (error) {
       const message = "the state machine could not decide whether a key may read, so the key is refused";

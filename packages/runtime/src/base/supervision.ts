@@ -24,7 +24,7 @@ export interface Supervision {
   /** The time that one slot, one watched operation or one group of queries may take. Zero means no limit. */
   readonly limitMs: number;
   /** Calls `run`, and ends it at any point once `limitMs` have passed. Returns undefined in that case. */
-  within<T>(run: () => T): { readonly value: T } | undefined;
+  within<T>(run: () => T, limitMs?: number): { readonly value: T } | undefined;
   /** The last attempt that the previous replica instance noted. */
   readonly earlier: Attempt | undefined;
   /** Notes an attempt where it survives the death of the process. */

@@ -210,7 +210,7 @@ function waiting({ waiting: w }: WhyReport): readonly string[] {
 const shares = (report: WhyReport): readonly string[] =>
   (report.shares?.payers ?? []).map(
     ({ client, bundles, owesMs, oldestMs }) =>
-      `  client ${client.slice(0, 12)}…  owes ${seconds(owesMs)}; ${counted(bundles, "bundle")}, the oldest for ${seconds(oldestMs)}`,
+      `  ${client.includes(" ") ? client : `client ${client.slice(0, 12)}…`}  owes ${seconds(owesMs)}; ${counted(bundles, "bundle")}, the oldest for ${seconds(oldestMs)}`,
   );
 
 const times = (count: number): string => (count === 1 ? "" : ` ×${count}`);

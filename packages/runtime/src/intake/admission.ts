@@ -14,7 +14,7 @@ import type {
   StateStore,
   Verified,
 } from "@narses/core";
-import { rejection, sessionAnchor } from "@narses/core";
+import { rejection, sessionAnchor, toHex } from "@narses/core";
 import { fitsSlot } from "@narses/core/internal";
 import {
   allExecuted,
@@ -25,6 +25,8 @@ import {
   type SessionAccess,
   type SessionName,
 } from "@narses/execution";
+import { needsParty } from "@narses/execution/internal";
+import type { Parties, Standing } from "../access/parties.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import type { Probe } from "../telemetry/probe.ts";
@@ -56,6 +58,8 @@ export interface AdmissionOptions {
   readonly executedSeq: () => number;
   /** Returns the reason why execution has halted, or undefined while it runs. */
   readonly halted: () => Halt | undefined;
+  /** Absent unless the cluster admits by party. */
+  readonly parties?: Pick<Parties, "of"> | undefined;
   /** Absent if the cluster accepts no claims of a turn. */
   readonly claims?: { readonly wouldReconfigure: (operation: Operation) => boolean } | undefined;
 }
@@ -76,7 +80,19 @@ export interface AdmissionControl {
   isOpen(name: SessionName): boolean;
 }
 
+/** `source` is what the bundle counts against. */
+interface Sender {
+  readonly connection: ClientConnection;
+  readonly source: BundleSource;
+}
+
 const refused = (code: string, detail: string): Admission => ({ type: "refused", code, detail });
+
+/** No client takes these refusals as final, because another replica may have a newer state. */
+const withoutParty = ({ hasFailed }: Standing): Admission =>
+  hasFailed
+    ? refused("UNAVAILABLE", "partyOf failed for the key of this bundle; the replica's log tells why")
+    : refused("ACCESS_DENIED", "the key of this bundle belongs to no party");
 
 export function createAdmission(options: AdmissionOptions): AdmissionControl {
   return new Gate(options);
@@ -148,24 +164,29 @@ class Gate implements AdmissionControl {
     return findSession(state, name, executedSeq() + 1, sessionWindow, this.#sessions.read(state, name, sessionWindow));
   }
 
+  /** Relays and proposals are never judged by party, so a replica that lags cannot make a backup suspect the primary. */
   #request(connection: ClientConnection, bundle: Bundle): Admission {
-    const { connections, pending } = this.#options;
-    const judged = this.#judge(bundle, connection);
+    const { connections, pending, parties, halted } = this.#options;
+    const isJudged = parties !== undefined && halted() === undefined && needsParty(bundle);
+    const standing = isJudged ? parties.of(toHex(bundle.publicKey)) : undefined;
+    const from = { connection, source: standing?.party ?? connection };
+    const judged = this.#judge(bundle, from.source);
     if (judged === undefined) {
-      const full = this.#claimRefusal(bundle, connection);
+      if (standing !== undefined && standing.party === undefined) return withoutParty(standing);
+      const full = this.#claimRefusal(bundle, from.source);
       return full === undefined
-        ? this.#order(connection, bundle)
-        : this.#orderIfUrgent(connection, bundle, refused("OVERLOADED", full));
+        ? this.#order(from, bundle)
+        : this.#orderIfUrgent(from, bundle, refused("OVERLOADED", full));
     }
     if (judged.type === "refused") return judged;
     // Anybody can copy a valid bundle from a block, so a known bundle does not prove who owns the connection.
     connections.attach(connection, bundle.client, "repeated");
     // A faulty replica could relay a reconfiguration first, which puts it at the end of the line.
     const wasRelayed = typeof pending.claims.get(bundle.digest)?.source === "number";
-    return wasRelayed ? this.#orderIfUrgent(connection, bundle, judged) : judged;
+    return wasRelayed ? this.#orderIfUrgent(from, bundle, judged) : judged;
   }
 
-  #order(connection: ClientConnection, bundle: Bundle, unlessUrgent?: Admission): Admission {
+  #order({ connection, source }: Sender, bundle: Bundle, unlessUrgent?: Admission): Admission {
     const { connections, verifier, claims } = this.#options;
     const verified = verifier.bundle(bundle);
     if (!verified.ok) {
@@ -179,13 +200,13 @@ class Gate implements AdmissionControl {
       return unlessUrgent;
     }
     connections.attach(connection, bundle.client, "first");
-    this.admit(bundle, connection);
+    this.admit(bundle, source);
     const order = { type: "order", bundle: verified.bundle } as const;
     return isUrgent ? { ...order, isUrgent } : order;
   }
 
-  #orderIfUrgent(connection: ClientConnection, bundle: Bundle, otherwise: Admission): Admission {
-    return this.#claimedChange(bundle) === undefined ? otherwise : this.#order(connection, bundle, otherwise);
+  #orderIfUrgent(from: Sender, bundle: Bundle, otherwise: Admission): Admission {
+    return this.#claimedChange(bundle) === undefined ? otherwise : this.#order(from, bundle, otherwise);
   }
 
   #claimRefusal(bundle: Bundle, source: BundleSource): string | undefined {

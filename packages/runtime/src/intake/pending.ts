@@ -8,8 +8,8 @@ import type { Bundle, ClientConnection, ClientId, Digest, Parameters, ReplicaId 
 import type { Evictions } from "@narses/execution";
 import { PENDING_BUNDLES_PER_CLIENT_MAX, PENDING_BYTES_MAX, PENDING_BYTES_PER_CLIENT_MAX } from "../limits.ts";
 
-/** The origin of a bundle: a client connection, or the replica that relayed it. */
-export type BundleSource = ClientConnection | ReplicaId;
+/** The origin of a bundle: a client connection, or the replica that relayed it. A party's connections count as one. */
+export type BundleSource = ClientConnection | ReplicaId | string;
 
 export interface HeldClaim {
   readonly bundle: Bundle;
@@ -133,10 +133,11 @@ export class PendingBundles {
     if (this.#bytes + size > PENDING_BYTES_MAX)
       return `${this.#bytes} bytes of bundles are pending, and ${size} more would exceed the limit of ${PENDING_BYTES_MAX}`;
     const held = this.#bySource.get(source) ?? NOTHING;
+    const who = typeof source === "string" ? "this party" : "this connection";
     if (held.bundles >= this.#bundlesMax - this.size)
-      return `this connection has ${held.bundles} pending bundles, and may not hold more than the queue has free`;
+      return `${who} has ${held.bundles} pending bundles, and may not hold more than the queue has free`;
     if (held.bytes + size > PENDING_BYTES_MAX - this.#bytes)
-      return `this connection has ${held.bytes} pending bytes, and may not hold more than the queue has free`;
+      return `${who} has ${held.bytes} pending bytes, and may not hold more than the queue has free`;
     return undefined;
   }
 

@@ -31,6 +31,7 @@ import type { FairShare } from "../shares/fair-share.ts";
 import type { Supervisor } from "../supervision/supervisor.ts";
 import { yieldToEventLoop } from "./yield.ts";
 import type { Halt, HaltCell } from "../base/halt.ts";
+import { payerOfParty } from "../shares/payers.ts";
 import type { RecentBlocks } from "../base/stores.ts";
 
 export type ExecuteEffect = Extract<Effect, { type: "execute" }>;
@@ -291,7 +292,8 @@ class ExecutionQueue implements Execution {
     else if (this.#unsyncedBytes > BLOCKS_UNSYNCED_BYTES_MAX) this.#waitFor(this.#syncBlocks());
     const written = this.#options.state.writeEarly?.();
     if (written !== undefined) this.#waitFor(written);
-    shares?.executed(bundles, measures.nowMs() - this.#slotStartedMs);
+    const payers = slot.bundles.map(({ party }) => payerOfParty(party));
+    shares?.executed(bundles, measures.nowMs() - this.#slotStartedMs, payers);
     shares?.forget(obsolete);
   }
 

@@ -4,7 +4,7 @@
  * One reading, `repaidMs`, says how much every debtor has been repaid. A debt is the distance from that reading to the
  * payer's `dueMs`, so repaying touches no account.
  */
-import type { Bundle, ClientId } from "@narses/core";
+import type { Bundle } from "@narses/core";
 import { PAYERS_MAX } from "../limits.ts";
 
 /** A payer that owes no more than this is not in debt. */
@@ -17,7 +17,7 @@ const FIRST_OPERATION_MS = 0.05;
 const MEMORY = 0.75;
 
 export class Account {
-  readonly payer: ClientId;
+  readonly payer: string;
   dueMs = 0;
   /** True once the payer has been in debt after a block. */
   hasOwed = false;
@@ -31,7 +31,7 @@ export class Account {
   #recentMs = FIRST_OPERATION_MS / 8;
   #recentOperations = 1 / 8;
 
-  constructor(payer: ClientId) {
+  constructor(payer: string) {
     this.payer = payer;
   }
 
@@ -49,8 +49,8 @@ export class Account {
 
 export class Debts {
   /** The accounts are kept in two generations, so that using one costs only a lookup. */
-  #young = new Map<ClientId, Account>();
-  #old = new Map<ClientId, Account>();
+  #young = new Map<string, Account>();
+  #old = new Map<string, Account>();
   readonly #debtors = new Set<Account>();
   readonly #debtMsMax: number;
   #repaidMs = 0;
@@ -60,7 +60,7 @@ export class Debts {
     this.#debtMsMax = debtMsMax;
   }
 
-  accountOf(payer: ClientId): Account {
+  accountOf(payer: string): Account {
     const known = this.#young.get(payer);
     if (known !== undefined) return known;
     const account = this.#old.get(payer) ?? new Account(payer);

@@ -1,5 +1,5 @@
 /**
- * Shares a replica's time among the payers, which are the clients' signing keys (apps/docs/internals/fair-shares.md).
+ * Shares a replica's time among the payers, which are signing keys or parties (apps/docs/internals/fair-shares.md).
  * It stands between admission and the engine. No result depends on it, so the replicas need not agree on it.
  *
  * A short bundle of a payer without debt passes at once. Every other bundle is heavy, and waits until pace.ts has room.
@@ -7,7 +7,7 @@
  *
  * Invariant: every ticket belongs to a pending bundle, so the limits on pending bundles bound this part too.
  */
-import { TICK_MS, type Bundle, type ClientId, type Digest, type Parameters } from "@narses/core";
+import { TICK_MS, type Bundle, type Digest, type Parameters, type ReplicaId } from "@narses/core";
 import type { Input } from "../base/port.ts";
 import { Contention, type Mark } from "./contention.ts";
 import { Debts, type Account } from "./debts.ts";
@@ -40,12 +40,15 @@ export interface FairShareOptions {
   readonly leads: () => boolean;
   /** Returns false while the peers would take a held bundle for a fault of this replica. */
   readonly mayHold: () => boolean;
+  /** Names the payer of a new bundle. Without this function, the bundle's key pays. */
+  readonly payerOf?: ((bundle: Bundle, relayedBy: ReplicaId | undefined) => string) | undefined;
   /** Called for a bundle that this replica or the primary may hold back. */
   readonly onHeavy: (digest: Digest) => void;
 }
 
 /** A payer whose bundles wait for its share. */
 export interface WaitingPayer {
+  /** A client id, or a name from payers.ts. */
   readonly client: string;
   readonly bundles: number;
   readonly owesMs: number;
@@ -91,10 +94,10 @@ export class FairShare {
   readonly #contention: Contention;
   readonly #tickets = new Map<Digest, Ticket>();
   /** The held bundles of each payer that has any. */
-  readonly #lines = new Map<ClientId, Line>();
+  readonly #lines = new Map<string, Line>();
   #atMs: number;
   #executedMs = 0;
-  #lastPayer: ClientId | undefined;
+  #lastPayer: string | undefined;
   #sharedMs = -Infinity;
   #nextOverdueMs = 0;
   #overdueClaimMs = -Infinity;
@@ -141,7 +144,8 @@ export class FairShare {
     }
 
     const nowMs = this.#options.nowMs();
-    const account = this.#accountOf(bundle, nowMs);
+    const payer = this.#options.payerOf?.(bundle, isRelayed ? input.from : undefined) ?? bundle.client;
+    const account = this.#accountOf(payer, nowMs);
     const predictedMs = this.#predict(account, bundle);
     const line = this.#lines.get(account.payer);
     if (line === undefined && nowMs - this.#sharedMs >= RECENT_MS) return this.#withLength(input, predictedMs);
@@ -179,12 +183,15 @@ export class FairShare {
     return released;
   }
 
-  /** Charges the payers of a slot, and corrects the predictions. Every replica does so, so debts outlast a term. */
-  executed(bundles: readonly Bundle[], slotMs: number): void {
+  /**
+   * Charges the payers of a slot, and corrects the predictions. Every replica does so, so debts outlast a term. `payers`
+   * has the payer of each bundle for which that is not its key.
+   */
+  executed(bundles: readonly Bundle[], slotMs: number, payers: readonly (string | undefined)[] = []): void {
     const nowMs = this.#options.nowMs();
     this.#advance(nowMs - slotMs);
     this.#executedMs += slotMs;
-    const parts = this.#partsOf(bundles, this.stopwatch.divide(bundles, slotMs), nowMs);
+    const parts = this.#partsOf(bundles, payers, this.stopwatch.divide(bundles, slotMs), nowMs);
     const charges: number[] = [];
     for (const [account, { ms, operations, chargedMs, wasHeavy }] of parts) {
       account.learn(ms, operations);
@@ -243,10 +250,10 @@ export class FairShare {
     this.#pace.advance(elapsedMs, this.#freeMs, this.#isContended);
   }
 
-  #accountOf({ client }: Bundle, nowMs: number): Account {
-    if (client !== (this.#lastPayer ?? client)) this.#sharedMs = nowMs;
-    this.#lastPayer = client;
-    return this.#lines.get(client)?.account ?? this.#debts.accountOf(client);
+  #accountOf(payer: string, nowMs: number): Account {
+    if (payer !== (this.#lastPayer ?? payer)) this.#sharedMs = nowMs;
+    this.#lastPayer = payer;
+    return this.#lines.get(payer)?.account ?? this.#debts.accountOf(payer);
   }
 
   #predict(account: Account, bundle: Bundle): number {
@@ -360,13 +367,19 @@ export class FairShare {
     return ticket;
   }
 
-  #partsOf(bundles: readonly Bundle[], times: readonly number[], nowMs: number): ReadonlyMap<Account, Part> {
+  #partsOf(
+    bundles: readonly Bundle[],
+    payers: readonly (string | undefined)[],
+    times: readonly number[],
+    nowMs: number,
+  ): ReadonlyMap<Account, Part> {
     const parts = new Map<Account, Part>();
     const leads = this.#options.leads();
     for (const [index, bundle] of bundles.entries()) {
       const ms = times[index] ?? 0;
-      const account = this.#accountOf(bundle, nowMs);
       if (leads) this.#pace.timeRound(bundle.digest, nowMs - this.#executedMs);
+      const payer = this.#tickets.get(bundle.digest)?.account.payer ?? payers[index] ?? bundle.client;
+      const account = this.#accountOf(payer, nowMs);
       const ticket = this.#remove(bundle.digest);
       const part = parts.get(account) ?? { ms: 0, operations: 0, chargedMs: 0, wasHeavy: false, mark: undefined };
       parts.set(account, part);

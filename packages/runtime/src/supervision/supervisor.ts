@@ -197,6 +197,20 @@ export class Supervisor {
     return this.#bounded(run, () => "a query that was not ordered");
   }
 
+  /**
+   * Runs code that only reads, and returns undefined if it had to be ended. The replica goes on, unless the code was ended
+   * at a point where `isSafe` does not hold.
+   * @throws Interrupted in that case.
+   */
+  briefly<T>(run: () => T, limitMs: number, isSafe: () => boolean): T | undefined {
+    const outcome = this.#options.supervision.within(run, limitMs);
+    if (outcome !== undefined || isSafe()) return outcome?.value;
+    const problem = `the state machine was ended during a read of the state, after ${seconds(limitMs)}`;
+    this.#interrupted = new Interrupted(`${problem}, so the replica starts again from its last checkpoint`);
+    this.#options.fatal(this.#interrupted);
+    throw this.#interrupted;
+  }
+
   readonly intercept: Intercept = (seq) => {
     const skips = this.#replaySkips;
     if (skips !== undefined) return (operation, run) => (skips(operation) ? ABANDONED : run());

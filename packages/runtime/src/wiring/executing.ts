@@ -1,6 +1,7 @@
 /** Creates the second layer of a replica: it admits bundles, executes decided slots, replies, and transfers state. */
 import { primaryOf, traitsOf, type StableCheckpoint } from "@narses/core";
-import { nextTimer, type Executor } from "@narses/execution";
+import { appVersionIn, nextTimer, type Executor } from "@narses/execution";
+import { Parties } from "../access/parties.ts";
 import { STATE_LOST, type HaltCell } from "../base/halt.ts";
 import type { Input } from "../base/port.ts";
 import { createEndSignatures, nextMembersOf, type EndSignatures } from "../epochs/end-signatures.ts";
@@ -15,6 +16,7 @@ import { createReads, type Reads } from "../reads/reads.ts";
 import { createAnswers, type Answers } from "./answers.ts";
 import { ClientConnections } from "../replies/client-connections.ts";
 import { FairShare } from "../shares/fair-share.ts";
+import { payerAmongParties } from "../shares/payers.ts";
 import { recoveryHorizon } from "../startup/recovery.ts";
 import { createBoundedQueries } from "../supervision/bounded-queries.ts";
 import { FinishedSlots } from "../supervision/finished-slots.ts";
@@ -55,11 +57,13 @@ export function createExecuting(ordering: Ordering): Executing {
   const supervisor = supervisorOf(ordering, horizon);
   const intercept = supervisor?.intercept ?? parts.intercept;
   const pending = new PendingBundles(parameters, ordering.nowMs);
-  const shares = sharesOf(ordering, pending);
-  const onProgress = shares.stopwatch.lap;
+  const onProgress = (finished: number): void => shares.stopwatch.lap(finished);
   const { executor, writes, sessions } = executorOf({ ...parts, intercept, onProgress }, ordering.heads.durable);
   const executedSeq = (): Executor["head"]["header"]["seq"] => executor.head.header.seq;
   const halt: HaltCell = { current: ordering.heads.isPlaceholder === true ? STATE_LOST : undefined };
+  const parties = new Parties(parts, { executor, supervisor });
+  const ownParties = parameters.admitsByParty === true ? parties : undefined;
+  const shares = sharesOf(ordering, pending, ownParties);
 
   const connections = new ClientConnections((connection) => ordering.inbox.penalise(connection));
   const admission = createAdmission({
@@ -73,6 +77,7 @@ export function createExecuting(ordering: Ordering): Executing {
     probe,
     executedSeq,
     halted: () => halt.current,
+    parties: ownParties,
     claims: claimsOf(parts, executor),
   });
   const { send } = ordering;
@@ -89,6 +94,7 @@ export function createExecuting(ordering: Ordering): Executing {
     connections,
     counters,
     executor,
+    parties,
     scheduler,
     horizon,
     view: () => ordering.view.current,
@@ -143,7 +149,10 @@ export function createExecuting(ordering: Ordering): Executing {
     },
     lastSlot: () => epochEnd.lastSlot(),
     // An epoch that is ending fills its remaining slots at once.
-    nextDue: () => (epochEnd.isOpen(executedSeq()) ? 0 : nextTimer(state, executor.head.header.timestampMs)),
+    nextDue: () =>
+      epochEnd.isOpen(executedSeq()) || awaitsRules(parts, executedSeq())
+        ? 0
+        : nextTimer(state, executor.head.header.timestampMs),
   });
   const stateTransfer = createStateTransfer(parts, {
     executor,
@@ -199,7 +208,13 @@ export function createExecuting(ordering: Ordering): Executing {
   };
 }
 
-function sharesOf({ parts, view, nowMs }: Ordering, pending: PendingBundles): FairShare {
+/** New rules begin with the first block of their epoch. The old ones may give no key a party, so that block is due at once. */
+function awaitsRules({ cluster, epochs, state }: Ordering["parts"], executedSeq: number): boolean {
+  if (cluster.parameters.admitsByParty !== true || executedSeq !== epochs?.of(cluster.epoch)?.start.seq) return false;
+  return (cluster.appVersion ?? 1) > appVersionIn(state);
+}
+
+function sharesOf({ parts, view, nowMs }: Ordering, pending: PendingBundles, parties: Parties | undefined): FairShare {
   const { self, cluster, transport } = parts;
   const olderPeers = (): number =>
     transport.peers?.().filter(({ connected, release }) => connected && release === null).length ?? 0;
@@ -209,6 +224,7 @@ function sharesOf({ parts, view, nowMs }: Ordering, pending: PendingBundles): Fa
     leads: () => primaryOf(view.current, cluster.replicas.length) === self,
     // More than f older replicas could depose a primary that holds bundles. Fewer may be lying about their release.
     mayHold: () => olderPeers() <= cluster.f,
+    payerOf: parties && payerAmongParties((key) => parties.of(key).party),
     onHeavy: (digest) => pending.excuse(digest),
   });
 }

@@ -56,6 +56,7 @@ export const FEATURE_OF: Readonly<Record<SwitchName, Feature | undefined>> = {
   executionVersion: undefined,
   idempotencyKeysMax: undefined,
   pageSplitBytes: "split pages",
+  admitsByParty: undefined,
 };
 /** These values replace those of the current profile. */
 const SIMULATED: Partial<Parameters> = { workMax: WORK_BUDGET, idempotencyMs: 86_400_000 };

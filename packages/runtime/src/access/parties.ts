@@ -1,0 +1,122 @@
+/**
+ * Finds the party of a key in this replica's latest state. Execution decides again, so a replica that lags does no harm.
+ *
+ * An answer stays valid while the values that `partyOf` has read stay the same. Most lookups therefore run no code of the
+ * application, which would need the costly time limit.
+ */
+import { bytesEqual, fromHex, type StateReader } from "@narses/core";
+import { rulesAt } from "@narses/core/internal";
+import { appVersionIn, type Executor } from "@narses/execution";
+import { partyIn, type PartyVerdict } from "@narses/execution/internal";
+import { PARTY_KEYS_MAX, PARTY_MS_MAX, PARTY_PAUSE_MS } from "../limits.ts";
+import type { ReplicaParts } from "../parts.ts";
+import type { Supervisor } from "../supervision/supervisor.ts";
+import { createLogLimiter, type LogLimiter } from "../telemetry/log.ts";
+
+export type PartyParts = Pick<ReplicaParts, "cluster" | "app" | "state" | "clock" | "logger">;
+
+export interface PartySources {
+  readonly executor: Pick<Executor, "head">;
+  readonly supervisor?: Pick<Supervisor, "briefly"> | undefined;
+}
+
+/** Without a party, `hasFailed` tells a `partyOf` that gave no answer from one that knows no such key. */
+export interface Standing {
+  readonly party?: string | undefined;
+  readonly hasFailed: boolean;
+}
+
+interface Answer extends Standing {
+  readonly reads: ReadonlyMap<string, Uint8Array | undefined>;
+  /** The only block for which the answer holds, if `partyOf` has read the time or the slot. */
+  readonly block: string | undefined;
+}
+
+const FAILED: Standing = { hasFailed: true };
+
+export class Parties {
+  readonly #parts: PartyParts;
+  readonly #sources: PartySources;
+  readonly #limiter: LogLimiter;
+  /** The answers are kept in two generations, so that using one costs only a lookup. */
+  #young = new Map<string, Answer>();
+  #old = new Map<string, Answer>();
+  #pausedUntilMs = -Infinity;
+
+  constructor(parts: PartyParts, sources: PartySources) {
+    this.#parts = parts;
+    this.#sources = sources;
+    this.#limiter = createLogLimiter(() => parts.clock.monotonicMs());
+  }
+
+  /** `key` is a public key as 64 hex digits. */
+  of(key: string): Standing {
+    const young = this.#young.get(key);
+    const known = young ?? this.#old.get(key);
+    const answer = known !== undefined && this.#holds(known) ? known : this.#ask(key);
+    if (answer === undefined) return FAILED;
+    if (answer === young) return answer;
+    if (this.#young.size >= PARTY_KEYS_MAX / 2) {
+      this.#old = this.#young;
+      this.#young = new Map();
+    }
+    this.#young.set(key, answer);
+    return answer;
+  }
+
+  #holds({ reads, block }: Answer): boolean {
+    if (block !== undefined && block !== this.#sources.executor.head.hash) return false;
+    for (const [key, then] of reads) {
+      const now = this.#parts.state.get(key);
+      if (now === undefined || then === undefined ? now !== then : !bytesEqual(now, then)) return false;
+    }
+    return true;
+  }
+
+  /** Returns undefined if `partyOf` did not end, or has not ended for another key a moment ago. */
+  #ask(key: string): Answer | undefined {
+    const { cluster, app, state, clock } = this.#parts;
+    const { executor, supervisor } = this.#sources;
+    if (clock.monotonicMs() < this.#pausedUntilMs) return undefined;
+    const reads = new Map<string, Uint8Array | undefined>();
+    let isInStore = false;
+    let block: string | undefined;
+    const noting: StateReader = {
+      get(name) {
+        isInStore = true;
+        const value = state.get(name);
+        isInStore = false;
+        reads.set(name, value && new Uint8Array(value));
+        return value;
+      },
+    };
+    const { hash, header } = executor.head;
+    const place = {
+      get time() {
+        block = hash;
+        return header.timestampMs;
+      },
+      get seq() {
+        block = hash;
+        return header.seq;
+      },
+    };
+    const version = appVersionIn(noting);
+    const ordered = cluster.parameters.orderedKeys === true;
+    const context = { app: rulesAt(app, version), state: noting, ordered, version, place };
+    const run = (): PartyVerdict => partyIn(context, fromHex(key));
+    const verdict = supervisor === undefined ? run() : supervisor.briefly(run, PARTY_MS_MAX, () => !isInStore);
+    if (verdict === undefined) {
+      this.#pausedUntilMs = clock.monotonicMs() + PARTY_PAUSE_MS;
+      this.#log(key, `it did not end within ${PARTY_MS_MAX} ms, so only known keys are admitted for a while`);
+      return undefined;
+    }
+    if (verdict.failure !== undefined) this.#log(key, verdict.failure);
+    return { party: verdict.party, hasFailed: verdict.failure !== undefined, reads, block };
+  }
+
+  #log(key: string, error: string): void {
+    const message = "partyOf failed, so the key is refused; correct the rules, and apply them with a plan";
+    this.#limiter.line("partyOf", (leftOut) => this.#parts.logger.error({ key, leftOut, error }, message));
+  }
+}
