@@ -102,6 +102,7 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLease
     "work budget": plan.oracles === undefined ? undefined : false,
     "idempotency keys": plan.oracles === undefined ? undefined : false,
     pruning: plan.oracles === undefined ? undefined : false,
+    parties: plan.oracles === undefined ? options.parameters?.admitsByParty : false,
     upgrade: options.upgrade,
     mirrors: options.mirrors === undefined ? undefined : options.mirrors > 0,
   };

@@ -20,6 +20,7 @@ export const FEATURES = [
   "page log",
   "split pages",
   "pruning",
+  "parties",
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
@@ -56,7 +57,7 @@ export const FEATURE_OF: Readonly<Record<SwitchName, Feature | undefined>> = {
   executionVersion: undefined,
   idempotencyKeysMax: undefined,
   pageSplitBytes: "split pages",
-  admitsByParty: undefined,
+  admitsByParty: "parties",
 };
 /** These values replace those of the current profile. */
 const SIMULATED: Partial<Parameters> = { workMax: WORK_BUDGET, idempotencyMs: 86_400_000 };
@@ -115,8 +116,10 @@ export function parametersIn(plan: FeaturePlan | undefined, epoch: number, param
 }
 
 /** Returns who may read in this epoch, or undefined if anybody may. */
-export const readsIn = (plan: FeaturePlan | undefined, epoch: number): ReadRestriction | undefined =>
-  isOn(plan, "restricted reading", epoch) ? plan?.reads : undefined;
+export function readsIn(plan: FeaturePlan | undefined, epoch: number): ReadRestriction | undefined {
+  if (isOn(plan, "parties", epoch)) return "application";
+  return isOn(plan, "restricted reading", epoch) ? plan?.reads : undefined;
+}
 
 /** Returns one line of text for each epoch. */
 export function describeFeatures({

@@ -34,7 +34,11 @@ export function hasRealClients(plan: RunPlan, application: Application | undefin
 /** The index of the client that may not read. It lies below those of the real clients. */
 export const OUTSIDER = 89;
 
-export const restrictsReading = (plan: RunPlan): boolean => isEverOn(plan.features, "restricted reading");
+export const restrictsReading = (plan: RunPlan): boolean =>
+  isEverOn(plan.features, "restricted reading") || isEverOn(plan.features, "parties");
+
+/** The names of the keys that the counter enrols and removes. */
+export const VISITORS: readonly string[] = ["visitor 0", "visitor 1"];
 
 function cryptographyOf(name: string, plan: RunPlan, application: Application | undefined): Cryptography {
   if (plan.realCrypto) return realCryptography(name);
@@ -51,7 +55,10 @@ function readersOf(plan: RunPlan, cryptography: Cryptography): Pick<ClusterConfi
   const real = realClientKeyNames(plan.mirrors ?? 0, isAudited(plan.features)).map((name) =>
     toHex(cryptography.realKey(name).publicKey),
   );
-  return { reads: readsIn(plan.features, 0), clientKeys: [...scripted, ...real], genesis: scriptedKey(OUTSIDER) };
+  const names = isEverOn(plan.features, "parties") ? VISITORS : [];
+  const visitors = names.map((name) => toHex(cryptography.signingKey(name).publicKey));
+  const genesis = [scriptedKey(OUTSIDER), ...visitors].join(" ");
+  return { reads: readsIn(plan.features, 0), clientKeys: [...scripted, ...real], genesis };
 }
 
 export function clusterSetupOf(plan: RunPlan, application: Application | undefined): ClusterSetup {

@@ -41,17 +41,33 @@ function spend({ number, units }: Spending, { store, charge }: OperationContext)
   }
 }
 
+const PARTIES = 3;
+const OPERATIONS_PER_ENROLMENT = 5;
+
+/** Every few operations remove one visitor, and enrol the other. */
+export const isEnrolled = (visitor: number, count: number): boolean =>
+  (Math.floor(count / OPERATIONS_PER_ENROLMENT) + visitor) % 2 === 0;
+
 export const counterApp: StateMachine = defineStateMachine({
   sharesValues: true,
   version: 2,
   oldestVersion: 1,
-  genesis(outsider, store) {
+  genesis(keys, store) {
     store.put("count", 0);
-    // In a run that restricts reading, the genesis data is the one key that may not read.
-    if (typeof outsider === "string") store.put("outsider", outsider);
+    // In a run that restricts reading, the genesis data is the one key that may not read, and then those of the visitors.
+    if (typeof keys !== "string") return;
+    const [outsider, ...visitors] = keys.split(" ");
+    store.put("outsider", outsider);
+    for (const [index, key] of visitors.entries()) store.put(`visitor/${key}`, index);
   },
   upgrade: (store) => store.put("just upgraded", true),
   mayRead: (publicKey, { store }) => toHex(publicKey) !== store.get("outsider"),
+  partyOf(publicKey, { store }) {
+    const key = toHex(publicKey);
+    const visitor = store.get(`visitor/${key}`) as number | undefined;
+    const isStranger = visitor !== undefined && !isEnrolled(visitor, store.get("count") as number);
+    return isStranger || key === store.get("outsider") ? undefined : `party ${(publicKey[0] ?? 0) % PARTIES}`;
+  },
   apply(operation, context) {
     const { store, client, rid, emit, version, timer } = context;
     if (timer === LEASE) return tickLease(context);

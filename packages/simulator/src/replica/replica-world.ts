@@ -39,7 +39,7 @@ import type { EpochRules } from "../epochs/book.ts";
 import { Changes, firstKey } from "../epochs/changes.ts";
 import { liveConfig } from "../epochs/live-config.ts";
 import { splitAtNewEpoch } from "../epochs/split.ts";
-import { hasSlowOperation, isOn } from "../features/features.ts";
+import { hasSlowOperation, isEverOn, isOn } from "../features/features.ts";
 import { HistoryOracle } from "../retention/history-oracle.ts";
 import { Retention } from "../retention/retention.ts";
 import { tasksOf } from "../supervision/tasks.ts";
@@ -54,6 +54,7 @@ import type { OutgoingFrame, ReplicaNodeWorld } from "./replica-node-world.ts";
 import { ScriptedLinks } from "./scripted-links.ts";
 import type { Random } from "../base/random.ts";
 import { Violation } from "../base/violation.ts";
+import { Visitors } from "./visitors.ts";
 import type { WireKeyring } from "./wire-keyring.ts";
 import { CLIENT_ENDPOINT, type Seat, World } from "../world.ts";
 
@@ -85,6 +86,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   private readonly history: HistoryOracle | undefined;
   private readonly transports: ClientTransports;
   readonly clientBytes: ScriptedLinks;
+  private readonly visitors: Visitors | undefined;
   private past: Past | undefined;
 
   /** @param application the application to run. The default is the built-in counter. */
@@ -135,6 +137,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       ? new HistoryOracle(this, { settingOf: (node) => this.keepBlocksOf(node), archived })
       : undefined;
     this.clientBytes = new ScriptedLinks(this, setup, this.garbage, this.leaseReader);
+    this.visitors = isEverOn(plan.features, "parties") ? new Visitors(this, setup) : undefined;
     this.transports = new ClientTransports(this, setup);
     this.realClients = !hasRealClients(plan, application)
       ? undefined
@@ -463,6 +466,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
 
   onListening(node: ReplicaNode): void {
     this.clientBytes.connect(node);
+    this.visitors?.begin();
   }
 
   onTurn(node: ReplicaNode, log: WatchedLog): void {
@@ -473,6 +477,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
     const read = this.reader.read(block, hash);
     if (!node.byzantine) this.realClients?.history.executed(block.header.seq, read.results);
     if (!node.byzantine) this.history?.onBlock(block.header);
+    if (!node.byzantine) this.visitors?.onBlock(read);
     this.onExecuted(node, read);
   }
 
