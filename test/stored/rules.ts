@@ -1,7 +1,7 @@
 /**
- * The state machine of the stored samples. Its rules must never change: they are executed again when a sample opens.
+ * The state machines of the stored samples. Their rules must never change: they are executed again when a sample opens.
  */
-import { defineStateMachine, type Application } from "narses";
+import { defineStateMachine, toHex, type Application } from "narses";
 
 export interface Put {
   readonly put: string;
@@ -16,4 +16,13 @@ export const rules: Application<Put, number> = defineStateMachine<Put, number>({
     emit({ put, value });
     return seq;
   },
+});
+
+/** The genesis names each key's party, and an operation removes a key. */
+export const partyRules: Application<string> = defineStateMachine<string>({
+  genesis(parties, store) {
+    for (const [key, party] of Object.entries(parties as object)) store.put(key, party);
+  },
+  partyOf: (publicKey, { store }) => store.get(toHex(publicKey)) as string | undefined,
+  apply: (key, { store }) => void store.delete(key),
 });

@@ -99,6 +99,49 @@ describe("light clients and heavy ones both keep their share", () => {
   });
 });
 
+describe("among parties", () => {
+  const newKeys = { strikes: "all", begin: stream(100, (i) => [`key ${i}`, HEAVIEST]) } as const;
+
+  const IDLE = { clients: 2, thinkMs: 6_000, party: "light" };
+
+  test.each(FULL ? [2, 64] : [2])(
+    "%i light users keep a third beside a new key for each heavy operation",
+    async (clients) => {
+      const load = [{ clients, party: "light" }, IDLE] as const;
+      const kept = await overSeeds(async (seed) => {
+        const alone = await run({ seed, load, seconds: 1 });
+        // The other party's keys fill the table of sessions. An idle user that lost its session would get no more answers.
+        const parameters = { sessionsMax: 2 * clients + 6 };
+        const beside = await run({ seed, load, parameters, fault: newKeys, seconds: 24, measuredSeconds: 16 });
+        expect(beside.viewChanges.filter(({ isRotation }) => !isRotation)).toEqual([]);
+        expect(beside.groups[1]?.longestMs).toBeLessThan(3_000);
+        return beside.groups[0].rate / alone.groups[0].rate;
+      });
+      // The heavy operations must have run.
+      expect(kept).toBeLessThan(0.7);
+      expect(kept).toBeGreaterThanOrEqual(1 / 3);
+    },
+  );
+
+  const working = (clients: number): Load => ({ clients, job: { units: 2_000 } });
+
+  test.each<[string, Load[], number]>([
+    ["light users", [30, 8, 2].map((clients) => ({ clients })), 0.95],
+    ["operations of 2 ms", [16, 16, 16].map(working), 0.95],
+    ["imports", [1, 1, 1].map((clients) => ({ clients, inFlight: 512, job: { units: 200 } })), 0.95],
+    // The smallest company is so much lighter than the largest that the replicas rest for it.
+    ["operations of 2 ms, and very unequal sizes,", [40, 8, 2].map(working), 0.75],
+  ])("three companies with %s keep the cluster busy", async (_what, groups, least) => {
+    const ratio = await overSeeds(async (seed) => {
+      const load = groups.map((group, i) => ({ ...group, party: `company ${i}` })) as [Load, ...Load[]];
+      const rateOf = async (fault?: Fault) =>
+        (await run({ seed, load, seconds: 3, fault })).groups.reduce((sum, { rate }) => sum + rate, 0);
+      return (await rateOf()) / (await rateOf(withoutShares()));
+    });
+    expect(ratio).toBeGreaterThanOrEqual(least);
+  });
+});
+
 describe("beside older replicas", () => {
   test("nothing is held back, unless only f claim to be older", async () => {
     const alone = await run({ load: [LIGHT], seconds: 2 });

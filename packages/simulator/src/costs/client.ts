@@ -1,6 +1,6 @@
 /** Runs a production client on a machine of its own, and records how long its operations wait. */
 import { connect, type AppClient, type Membership } from "@narses/client";
-import { NarsesError, type ClientConnection, type ClientTransport } from "@narses/core";
+import { toHex, NarsesError, type ClientConnection, type ClientTransport } from "@narses/core";
 import { DEFAULT_LIMITS } from "@narses/network/frames";
 import type { Process } from "../base/process.ts";
 import type { Random } from "../base/random.ts";
@@ -47,9 +47,11 @@ export class CostClient {
 
   private async run(replicas: readonly CostReplica[]): Promise<void> {
     const { world, process } = this;
+    const key = world.cryptography.signingKey(this.name);
+    world.parties.set(toHex(key.publicKey), this.load.party);
     const client = await connect({
       cluster: world.cluster,
-      key: world.cryptography.signingKey(this.name),
+      key,
       transport: this.transport(replicas),
       timers: { ...clientTimers(process), afterTurn: (callback) => process.after(TURN_US, callback) },
       session: 0,

@@ -1,5 +1,5 @@
 /** The application of a run with costs. An operation is either plain bytes, or a job that says what it takes. */
-import { defineStateMachine, type StateMachine } from "@narses/core";
+import { defineStateMachine, toHex, type StateMachine } from "@narses/core";
 
 export interface Job {
   /** The units of work, each of which takes a microsecond. */
@@ -18,8 +18,13 @@ export interface Done {
   units: number;
 }
 
-export const jobsApp = (done: Done, spend: (us: number) => void): StateMachine =>
+export const jobsApp = (
+  done: Done,
+  spend: (us: number) => void,
+  parties: ReadonlyMap<string, string | undefined>,
+): StateMachine =>
   defineStateMachine({
+    partyOf: (publicKey) => parties.get(toHex(publicKey)) ?? "the others",
     apply(operation: Uint8Array | Job, { charge }): Uint8Array | null {
       done.operations++;
       if (operation instanceof Uint8Array) return null;

@@ -104,7 +104,7 @@ export class CostReplica {
       epochs: world.epochs,
       codec,
       hasher,
-      app: jobsApp(this.unpaid, (us) => this.charge(us)),
+      app: jobsApp(this.unpaid, (us) => this.charge(us), this.world.parties),
       engine: (config, tools, recovered) => {
         const makeBatch: typeof tools.makeBatch = (epoch, ms, picked) => tools.makeBatch(epoch, ms, this.pack(picked));
         const own = { ...config, parameters: this.engineParameters };

@@ -30,6 +30,8 @@ export interface Load {
   readonly thinkMs?: number;
   /** The uplink of each client in Mbit/s. The default is that of the replicas. */
   readonly mbit?: number;
+  /** If any group names a party, the cluster admits by party. All other keys then belong to one further party. */
+  readonly party?: string;
 }
 
 export interface Setting {

@@ -36,7 +36,7 @@ const EVENTS_PER_TURN = 4_096;
 const settled = (): Promise<void> => new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)));
 
 function clusterOf(
-  { protocol = "pbft", n = 4, parameters, admins }: Setting,
+  { protocol = "pbft", n = 4, parameters, admins, load }: Setting,
   cryptography: Cryptography,
 ): ClusterConfig {
   const engine = protocol === "raft" || protocol === "paxos" ? protocol : undefined;
@@ -45,6 +45,7 @@ function clusterOf(
     protocol === "pbft" || protocol === "linear"
       ? parametersOf("current")
       : { ...defaultParameters(sizes, engine), ...switchesOf("current", engine), compactViewChange: false };
+  const isByParty = load.some(({ party }) => party !== undefined);
   return {
     version: 1,
     name: "costs",
@@ -56,7 +57,8 @@ function clusterOf(
     clientKeys: [],
     genesis: null,
     ...(admins !== undefined && { admins }),
-    parameters: { ...usual, linear: protocol === "linear", ...parameters },
+    ...(isByParty && { reads: "application" }),
+    parameters: { ...usual, linear: protocol === "linear", ...(isByParty && { admitsByParty: true }), ...parameters },
     replicas: Array.from({ length: n }, (_, id) => memberOf(cryptography, replicaId(id), firstKey(id))),
   };
 }
@@ -81,6 +83,8 @@ export class CostWorld {
   /** These two record, by view, when the first replica without a fault left a view or entered one. */
   readonly viewsLeft: Map<number, ViewLeft> = new Map();
   readonly viewsEntered: Map<number, { readonly atMs: number; readonly primary: number }> = new Map();
+  /** The parties of the clients, by their keys in hex. */
+  readonly parties: Map<string, string | undefined> = new Map();
   /** When each block was first executed. */
   readonly blocksMs: number[] = [];
   /** When a reconfiguration first executed. */

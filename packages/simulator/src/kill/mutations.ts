@@ -9,6 +9,7 @@ import { WORK_MUTATIONS } from "./work-mutations.ts";
 import { MIRROR_MUTATIONS } from "./mirror-mutations.ts";
 import { MODEL_MUTATIONS } from "./model-mutations.ts";
 import type { Mutation } from "./mutation.ts";
+import { PARTY_MUTATIONS } from "./party-mutations.ts";
 import { PHASE_MUTATIONS } from "./phase-mutations.ts";
 import { STATE_MUTATIONS } from "./state-mutations.ts";
 import { QUORUM_MUTATIONS } from "./quorum-mutations.ts";
@@ -29,6 +30,7 @@ export const MUTATIONS: readonly Mutation[] = [
   ...LEASE_MUTATIONS,
   ...MIRROR_MUTATIONS,
   ...WORK_MUTATIONS,
+  ...PARTY_MUTATIONS,
   ...HISTORY_MUTATIONS,
   ...LINEAR_MUTATIONS,
   ...STATE_MUTATIONS,
