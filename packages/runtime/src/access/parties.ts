@@ -17,6 +17,7 @@ export type PartyParts = Pick<ReplicaParts, "cluster" | "app" | "state" | "clock
 
 export interface PartySources {
   readonly executor: Pick<Executor, "head">;
+  readonly isHalted: () => boolean;
   readonly supervisor?: Pick<Supervisor, "briefly"> | undefined;
 }
 
@@ -28,8 +29,10 @@ export interface Standing {
 
 interface Answer extends Standing {
   readonly reads: ReadonlyMap<string, Uint8Array | undefined>;
-  /** The only block for which the answer holds, if `partyOf` has read the time or the slot. */
-  readonly block: string | undefined;
+  /** True if `partyOf` has read the time or the slot, so that the answer holds for one block only. */
+  readonly isBrief: boolean;
+  /** The last block after which the answer is known to hold. A bundle causes several lookups, and most need no read. */
+  heldAfter: string | undefined;
 }
 
 const FAILED: Standing = { hasFailed: true };
@@ -64,12 +67,20 @@ export class Parties {
     return answer;
   }
 
-  #holds({ reads, block }: Answer): boolean {
-    if (block !== undefined && block !== this.#sources.executor.head.hash) return false;
-    for (const [key, then] of reads) {
+  /** A state transfer replaces the state before it moves the head, so no block stands for the state meanwhile. */
+  #block(): string | undefined {
+    return this.#sources.isHalted() ? undefined : this.#sources.executor.head.hash;
+  }
+
+  #holds(answer: Answer): boolean {
+    const block = this.#block();
+    if (block !== undefined && answer.heldAfter === block) return true;
+    if (answer.isBrief) return false;
+    for (const [key, then] of answer.reads) {
       const now = this.#parts.state.get(key);
       if (now === undefined || then === undefined ? now !== then : !bytesEqual(now, then)) return false;
     }
+    answer.heldAfter = block;
     return true;
   }
 
@@ -80,7 +91,7 @@ export class Parties {
     if (clock.monotonicMs() < this.#pausedUntilMs) return undefined;
     const reads = new Map<string, Uint8Array | undefined>();
     let isInStore = false;
-    let block: string | undefined;
+    let isBrief = false;
     const noting: StateReader = {
       get(name) {
         isInStore = true;
@@ -90,14 +101,14 @@ export class Parties {
         return value;
       },
     };
-    const { hash, header } = executor.head;
+    const { header } = executor.head;
     const place = {
       get time() {
-        block = hash;
+        isBrief = true;
         return header.timestampMs;
       },
       get seq() {
-        block = hash;
+        isBrief = true;
         return header.seq;
       },
     };
@@ -112,7 +123,7 @@ export class Parties {
       return undefined;
     }
     if (verdict.failure !== undefined) this.#log(key, verdict.failure);
-    return { party: verdict.party, hasFailed: verdict.failure !== undefined, reads, block };
+    return { party: verdict.party, hasFailed: verdict.failure !== undefined, reads, isBrief, heldAfter: this.#block() };
   }
 
   #log(key: string, error: string): void {

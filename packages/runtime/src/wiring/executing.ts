@@ -61,7 +61,7 @@ export function createExecuting(ordering: Ordering): Executing {
   const { executor, writes, sessions } = executorOf({ ...parts, intercept, onProgress }, ordering.heads.durable);
   const executedSeq = (): Executor["head"]["header"]["seq"] => executor.head.header.seq;
   const halt: HaltCell = { current: ordering.heads.isPlaceholder === true ? STATE_LOST : undefined };
-  const parties = new Parties(parts, { executor, supervisor });
+  const parties = new Parties(parts, { executor, supervisor, isHalted: () => halt.current !== undefined });
   const ownParties = parameters.admitsByParty === true ? parties : undefined;
   const shares = sharesOf(ordering, pending, ownParties);
 
