@@ -3,12 +3,14 @@ import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { Option, type Command } from "commander";
 import { REPLICAS_MAX, type EngineName } from "@narses/core";
+import type { Clients } from "../dev/messages.ts";
 import { CommandError, EXIT, type Exit } from "../failure.ts";
 import { examples, integerOption, originList } from "../options.ts";
 import type { Product } from "../product.ts";
 import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
 interface DevFlags {
+  readonly clients: Clients;
   readonly engine: "pbft" | EngineName;
   readonly replicas?: number;
   readonly port?: number;
@@ -45,6 +47,7 @@ async function dev(context: CommandContext, args: Args, flags: DevFlags): Promis
 }
 
 interface HostFlags {
+  readonly clients: Clients;
   readonly app: string;
   readonly directory: string;
   readonly log: string;
@@ -69,6 +72,11 @@ export function registerDev(program: Command, runner: Runner, { name }: Product)
       "--replicas <N>",
       "number of replicas (default: 4, and 3 with raft or paxos)",
       integerOption(1, REPLICAS_MAX),
+    )
+    .addOption(
+      new Option("--clients <WHO>", "who may submit and read: any key, or those to which `partyOf` gives a party")
+        .choices(["open", "application"])
+        .default("open"),
     )
     .option(
       "--port <PORT>",
@@ -97,6 +105,7 @@ export function registerDev(program: Command, runner: Runner, { name }: Product)
     .requiredOption("--directory <DIR>")
     .requiredOption("--log <FILE>")
     .requiredOption("--engine <NAME>")
+    .requiredOption("--clients <WHO>")
     .option("--websockets")
     .requiredOption("--replicas <N>", "", integerOption(1, REPLICAS_MAX));
   runner.run(host, async ({ signal }, _args, flags: HostFlags) => {

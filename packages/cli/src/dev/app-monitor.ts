@@ -85,6 +85,7 @@ export class AppMonitor {
       genesis: (data, store) => this.#printing(false, () => app.genesis?.(data, store)),
       apply: (op, context) => this.#printing(false, () => app.apply(op, context)),
       query: app.query?.bind(app),
+      partyOf: app.partyOf && ((key, context) => this.#printing(false, () => app.partyOf?.(key, context))),
     } as Application;
   }
 

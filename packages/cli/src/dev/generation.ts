@@ -7,7 +7,7 @@ import type { LiveStream } from "@narses/client/internal";
 import type { EngineName } from "@narses/core";
 import { CommandError, EXIT, type Failure } from "../failure.ts";
 import { openConnection, type Connection } from "../connection.ts";
-import type { Answer, Call, Description, ReplicaLine, Report, Request } from "./messages.ts";
+import type { Admit, Answer, Call, Clients, Description, ReplicaLine, Report, Request } from "./messages.ts";
 import { Watchdog } from "./watchdog.ts";
 
 export interface GenerationOptions {
@@ -16,6 +16,7 @@ export interface GenerationOptions {
   readonly log: string;
   readonly engine: "pbft" | EngineName;
   readonly replicas: number;
+  readonly clients: Clients;
   readonly websockets: boolean;
   readonly onEvent: (event: Extract<Report, { readonly type: "event" }>["event"]) => void;
   /** Called with each line that the application prints. */
@@ -67,7 +68,7 @@ export class Generation {
    * @throws CommandError with the reason why they did not start.
    */
   static start(options: GenerationOptions): Promise<Generation> {
-    const { app, directory, log, engine, replicas, onPrinted } = options;
+    const { app, directory, log, engine, replicas, clients, onPrinted } = options;
     const [program = ""] = process.argv.slice(1);
     const args = [
       HOST_COMMAND,
@@ -81,6 +82,8 @@ export class Generation {
       engine,
       "--replicas",
       String(replicas),
+      "--clients",
+      clients,
       ...(options.websockets ? ["--websockets"] : []),
     ];
     const child = fork(program, args, { stdio: ["ignore", "pipe", "pipe", "ipc"], serialization: "advanced" });
@@ -124,6 +127,9 @@ export class Generation {
   status(): Promise<readonly ReplicaLine[]> {
     return this.#ask({ type: "status" }) as Promise<readonly ReplicaLine[]>;
   }
+  async admit(...args: Parameters<Admit>): Promise<void> {
+    await this.#ask({ type: "admit", args });
+  }
   async killOrStart(what: "kill" | "start", replica: number): Promise<void> {
     await this.#ask({ type: what, replica });
   }
@@ -149,7 +155,8 @@ export class Generation {
 
   /** Connects this process to the replicas, for the gateway's events, receipts and forwarded bundles. */
   connection(): Promise<Connection> {
-    this.#connection ??= openConnection({ dir: this.description.directory, timeout: CONNECT_SECONDS });
+    const { directory: dir, readerKeyPath: key } = this.description;
+    this.#connection ??= openConnection({ dir, key, timeout: CONNECT_SECONDS }, { acceptsReplicaKey: true });
     this.#connection.catch(() => (this.#connection = undefined));
     return this.#connection;
   }

@@ -2,10 +2,20 @@
  * The child process of `narses dev`, which runs all replicas and their clients. It serves its parent's requests and exits
  * with its parent.
  */
+import { join } from "node:path";
 import process from "node:process";
+import { loadKey } from "@narses/admin/internal";
 import { connect, clusterIdOf, verifyReceipt, type AppClient, type Subscription } from "@narses/client";
-import { NarsesError, toHex, type Application, type ClusterConfig, type EngineName, type Receipt } from "@narses/core";
-import { loadKeyFile, namedTestKey, signingKeyFromSeed } from "@narses/crypto";
+import {
+  NarsesError,
+  toHex,
+  type Application,
+  type ClusterConfig,
+  type EngineName,
+  type Receipt,
+  type SigningKey,
+} from "@narses/core";
+import { namedTestKey } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
 import {
   createCluster,
@@ -20,7 +30,7 @@ import { CommandError, EXIT, failureOf, type Exit, type Failure } from "../failu
 import { freePorts } from "../ports.ts";
 import { receiptText } from "@narses/gateway";
 import { jsonSchemaOf } from "@narses/gateway/internal";
-import { ADMIN, type Answer, type Call, type ReplicaLine, type Request } from "./messages.ts";
+import { ADMIN, type Answer, type Call, type Clients, type ReplicaLine, type Request } from "./messages.ts";
 import { reportToParent } from "./report-to-parent.ts";
 import { AppMonitor } from "./app-monitor.ts";
 import { LiveHost } from "./live-host.ts";
@@ -33,6 +43,7 @@ export interface HostOptions {
   readonly log: string;
   readonly engine: "pbft" | EngineName;
   readonly replicas: number;
+  readonly clients: Clients;
   /** Whether the replicas also listen for browsers. */
   readonly websockets?: boolean;
 }
@@ -131,29 +142,41 @@ function explained(
   };
 }
 
-/** Returns a function that connects one client for each key name, on first use. */
-function clientsOf(
-  made: CreatedCluster,
-  app: Application,
-): { of(name: string): Promise<AppClient>; open(name: string): Promise<AppClient>; close(): Promise<unknown> } {
+interface NamedClients {
+  /** Runs a call with the client of a key name, which connects on first use. */
+  use<T>(name: string, act: (client: AppClient) => Promise<T>): Promise<T>;
+  /** Connects a further client, which the caller closes. */
+  open(key: SigningKey): Promise<AppClient>;
+  close(): Promise<unknown>;
+}
+
+function clientsOf(made: CreatedCluster, app: Application): NamedClients {
   const { cluster } = made;
   const clients = new Map<string, Promise<AppClient>>();
-  const open = (name: string): Promise<AppClient> =>
+  const open = (key: SigningKey): Promise<AppClient> =>
     connect({
       cluster,
       app,
-      key: name === ADMIN ? signingKeyFromSeed(loadKeyFile(made.adminKeyPath).seed) : namedTestKey(name),
+      key,
       transport: createClientTransport({ cluster, clusterId: clusterIdOf(cluster) }),
       order: "fifo",
       timeouts: { connectMs: CONNECT_MS, operationMs: OPERATION_MS },
     });
   return {
     open,
-    of(name) {
-      const client = clients.get(name) ?? open(name);
+    async use(name, act) {
+      const client = clients.get(name) ?? open(name === ADMIN ? loadKey(made.adminKeyPath).key : namedTestKey(name));
       clients.set(name, client);
       client.catch(() => clients.delete(name));
-      return client;
+      const connected = await client;
+      return act(connected).catch(async (error: unknown) => {
+        // A denial ends the client, but the application may admit its key again.
+        if (failureOf(error).code === "ACCESS_DENIED" && clients.get(name) === client) {
+          clients.delete(name);
+          await connected.close();
+        }
+        throw error;
+      });
     },
     close: () => Promise.allSettled([...clients.values()].map(async (client) => (await client).close())),
   };
@@ -164,25 +187,21 @@ async function reportEvents(events: Subscription): Promise<void> {
     await reportToParent({ type: "event", event: { seq, index, event } });
 }
 
-async function answer(
-  call: Call,
-  cluster: Cluster,
-  clientOf: (name: string) => Promise<AppClient>,
-  live: LiveHost,
-): Promise<unknown> {
+async function answer(call: Call, cluster: Cluster, clients: NamedClients, live: LiveHost): Promise<unknown> {
   switch (call.type) {
+    case "admit":
     case "live":
     case "live-change":
     case "live-sent":
     case "live-end":
       return live.answer(call);
     case "submit":
-    case "query": {
-      const client = await clientOf(call.key);
-      const asked = call.type === "submit" ? client.submit(call.operation) : client.query(call.question);
-      const { result, seq, receipt } = await asked;
-      return { result, seq, receipt: receiptText(receipt, client.epochs.file) } satisfies Answer;
-    }
+    case "query":
+      return clients.use(call.key, async (client) => {
+        const asked = call.type === "submit" ? client.submit(call.operation) : client.query(call.question);
+        const { result, seq, receipt } = await asked;
+        return { result, seq, receipt: receiptText(receipt, client.epochs.file) } satisfies Answer;
+      });
     case "status":
       return cluster.lines();
     case "kill":
@@ -194,7 +213,7 @@ async function answer(
 
 /** Runs the cluster until the signal, or until the parent disconnects. */
 export async function hostCluster(
-  { module: { app, genesis }, directory, log, engine, replicas, websockets = false }: HostOptions,
+  { module: { app, genesis }, directory, log, engine, replicas, clients: who, websockets = false }: HostOptions,
   signal: AbortSignal,
 ): Promise<Exit> {
   const ended = new Promise<void>((resolve) => {
@@ -210,6 +229,7 @@ export async function hostCluster(
     port,
     ...(websockets && { websocketPort: port + replicas }),
     name: "dev",
+    clients: who,
     genesis: (admin: string) => genesisFor(genesis, [admin, ...keys]),
   });
   const logger = createPinoLogger({}, openLogDestination(log));
@@ -223,12 +243,15 @@ export async function hostCluster(
   const cluster = new Cluster(made, start, (error) => fail(error));
   await cluster.each((id) => cluster.start(id));
   const clients = clientsOf(made, app);
-  const admin = await Promise.race([broken, clients.of(ADMIN)]);
-  reportEvents(await admin.subscribe({ from: 1 })).catch((error: unknown) => fail(error as Error));
+  // The application may give the admin no party, but a replica's key can always read.
+  const readerKeyPath = who === "open" ? made.adminKeyPath : join(made.homes[0] ?? "", "replica.key");
+  const openReader = (): Promise<AppClient> => clients.open(loadKey(readerKeyPath).key);
+  const reader = await Promise.race([broken, openReader()]);
+  reportEvents(await reader.subscribe({ from: 1 })).catch((error: unknown) => fail(error as Error));
   const note = (text: string): void => void process.stderr.write(`${text}\n`);
-  const live = new LiveHost(() => keepMirror({ app: monitor.silence(app), connect: () => clients.open(ADMIN), note }));
+  const live = new LiveHost(() => keepMirror({ app: monitor.silence(app), connect: openReader, note }));
   process.on("message", ({ id, call }: Request) => {
-    Promise.race([answer(call, cluster, (name) => clients.of(name), live), broken])
+    Promise.race([answer(call, cluster, clients, live), broken])
       .finally(() => monitor.flush())
       .then(
         (value) => void reportToParent({ type: "answer", id, value }),
@@ -245,11 +268,12 @@ export async function hostCluster(
   const { adminPublicKey } = made;
   await reportToParent({
     type: "ready",
-    description: { clusterId: admin.epochs.clusterId, directory, adminPublicKey, schemas },
+    description: { clusterId: reader.epochs.clusterId, directory, readerKeyPath, adminPublicKey, schemas },
   });
   await ended;
   await live.close();
   await clients.close();
+  await reader.close();
   await cluster.each((id) => cluster.stop(id));
   return EXIT.ok;
 }

@@ -14,7 +14,7 @@ import {
   type GatewaySigner,
   type SignedAnswer,
 } from "@narses/gateway";
-import { fromHex } from "@narses/core";
+import { fromHex, NarsesError } from "@narses/core";
 import { namedTestKey } from "@narses/crypto";
 import { ADMIN, type Answer } from "./messages.ts";
 import type { DevSession } from "./session.ts";
@@ -67,6 +67,12 @@ const mirrorOf = (session: Promise<DevSession>): GatewayMirror => ({
     const open = await session;
     return open.key === ADMIN ? fromHex((await open.description()).adminPublicKey) : namedTestKey(open.key).publicKey;
   },
+  admit: async (...args) =>
+    (await session).admit(...args).catch((error: unknown) => {
+      // The gateway knows a denial by its class, which does not survive the way from the child process.
+      const { code, message } = failureOf(error);
+      throw code === "ACCESS_DENIED" ? new NarsesError(code, message) : error;
+    }),
   stream: async (...args) => (await (await session).live())(...args),
 });
 

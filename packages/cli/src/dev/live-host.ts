@@ -1,4 +1,4 @@
-/** Answers live questions in the child process of `narses dev`, because only that process loads the application. */
+/** Answers live questions and checks keys in the child process of `narses dev`, which alone loads the application. */
 import type { LiveChange, LiveUpdate } from "@narses/client/internal";
 import type { KeptMirror } from "../gateway-mirror.ts";
 import type { LiveCall } from "./messages.ts";
@@ -31,7 +31,7 @@ function offer(stream: Stream | undefined, change: LiveChange): Promise<void> {
 export class LiveHost {
   readonly #open: () => KeptMirror;
   readonly #streams = new Map<number, Stream>();
-  /** The mirror opens with the first live question. */
+  /** The mirror opens with its first use. */
   #mirror: KeptMirror | undefined;
 
   constructor(open: () => KeptMirror) {
@@ -39,6 +39,7 @@ export class LiveHost {
   }
 
   async answer(call: LiveCall): Promise<void> {
+    if (call.type === "admit") return (await this.#opened()).admit(...call.args);
     if (call.type === "live-change") return offer(this.#streams.get(call.stream), call.change);
     if (call.type !== "live") {
       const stream = this.#streams.get(call.stream);
@@ -51,9 +52,8 @@ export class LiveHost {
         void reportToParent({ type: "live", stream: call.stream, update });
       });
     this.#streams.set(call.stream, stream);
-    this.#mirror ??= this.#open();
-    await this.#mirror.tried;
-    await this.#mirror
+    const mirror = await this.#opened();
+    await mirror
       .stream(call.request, send, stream.stopping.signal, () => nextChangeOf(stream))
       .finally(() => {
         this.#streams.delete(call.stream);
@@ -63,5 +63,11 @@ export class LiveHost {
 
   async close(): Promise<void> {
     await this.#mirror?.close();
+  }
+
+  async #opened(): Promise<KeptMirror> {
+    this.#mirror ??= this.#open();
+    await this.#mirror.tried;
+    return this.#mirror;
   }
 }

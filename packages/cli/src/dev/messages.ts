@@ -1,16 +1,24 @@
 /** The messages between `narses dev` and the child process that runs its replicas. */
 import type { SubscribedEvent } from "@narses/client";
 import type { LiveChange, LiveRequest, LiveUpdate } from "@narses/client/internal";
+import type { GatewayMirror } from "@narses/gateway/internal";
 import type { Failure } from "../failure.ts";
 
 /** The name of the key in the cluster's admin.key. Any other name stands for its test key. */
 export const ADMIN = "admin";
+
+/** Who may use the cluster: any key, or the keys to which the application gives a party. */
+export type Clients = "open" | "application";
+
+/** Rejects unless the key has a party. */
+export type Admit = NonNullable<GatewayMirror["admit"]>;
 
 /**
  * The call "live" lasts as long as its stream. The child sends the next update only after "live-sent", and answers
  * "live-change" when it has taken the change.
  */
 export type LiveCall =
+  | { readonly type: "admit"; readonly args: Parameters<Admit> }
   | { readonly type: "live"; readonly stream: number; readonly request: LiveRequest }
   | { readonly type: "live-change"; readonly stream: number; readonly change: LiveChange }
   | { readonly type: "live-sent" | "live-end"; readonly stream: number };
@@ -40,6 +48,8 @@ export interface Description {
   readonly clusterId: string;
   /** The directory with cluster.json and admin.key. */
   readonly directory: string;
+  /** The file of the key with which `dev` itself reads the cluster. */
+  readonly readerKeyPath: string;
   readonly adminPublicKey: string;
   /** The application's schemas, as JSON Schema. */
   readonly schemas: Readonly<Record<"operation" | "question", Record<string, unknown>>>;

@@ -5,6 +5,7 @@ import type { EngineName } from "@narses/core";
 import { EXIT, failureOf, type Exit } from "../failure.ts";
 import type { CommandContext } from "../context.ts";
 import { serve } from "./http.ts";
+import type { Clients } from "./messages.ts";
 import { runPromptLines } from "./run-prompt.ts";
 import { DevSession } from "./session.ts";
 
@@ -13,6 +14,7 @@ export interface RunOptions {
   readonly name: string;
   readonly engine: "pbft" | EngineName;
   readonly replicas: number;
+  readonly clients: Clients;
   readonly port?: number;
   readonly allowOrigin?: readonly string[];
   readonly data: string;
@@ -54,7 +56,7 @@ class Screen {
 /** Runs until the signal, `.exit`, or the end of a non-empty input. */
 export async function runDev(
   context: CommandContext,
-  { app, name, engine, replicas, port, allowOrigin = [], data, fresh }: RunOptions,
+  { app, name, engine, replicas, clients, port, allowOrigin = [], data, fresh }: RunOptions,
 ): Promise<Exit> {
   const { signal, output } = context;
   const ended = new Promise<void>((resolve) =>
@@ -72,7 +74,7 @@ export async function runDev(
   let session: DevSession | undefined;
   try {
     session = await DevSession.open(
-      { app, name, directory: data, engine, replicas, fresh, websockets: allowOrigin.length > 0 },
+      { app, name, directory: data, engine, replicas, clients, fresh, websockets: allowOrigin.length > 0 },
       screen,
     );
     open(session);

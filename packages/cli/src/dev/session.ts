@@ -14,7 +14,7 @@ import { toJson } from "../output.ts";
 import { count, plural } from "../table.ts";
 import { Generation } from "./generation.ts";
 import { History, OPERATIONS_MAX, type Entry } from "./history.ts";
-import { ADMIN, type Answer, type Description, type ReplicaLine } from "./messages.ts";
+import { ADMIN, type Admit, type Answer, type Clients, type Description, type ReplicaLine } from "./messages.ts";
 import { changed, stateOf } from "./watch-files.ts";
 
 export interface Events {
@@ -30,6 +30,7 @@ export interface SessionOptions {
   readonly directory: string;
   readonly engine: "pbft" | EngineName;
   readonly replicas: number;
+  readonly clients: Clients;
   /** Forgets the operations of earlier sessions. */
   readonly fresh: boolean;
   /** Whether the replicas also listen for browsers. */
@@ -139,6 +140,9 @@ export class DevSession {
   /** A stream is not a call in flight, because a new generation must not wait for its end. */
   live(): Promise<Generation["live"]> {
     return this.#use((replicas) => Promise.resolve(replicas.live));
+  }
+  admit(...args: Parameters<Admit>): Promise<void> {
+    return this.#use((replicas) => replicas.admit(...args));
   }
   description(): Promise<Description> {
     return this.#use((replicas) => Promise.resolve(replicas.description));
@@ -290,7 +294,7 @@ export class DevSession {
 
   /** Starts a generation, and retries if another program takes one of the chosen ports first. */
   async #start(): Promise<Generation> {
-    const { app, directory, engine, replicas, websockets } = this.#options;
+    const { app, directory, engine, replicas, clients, websockets } = this.#options;
     for (let tries = 1; ; tries++) {
       const folder = join(directory, `ledger-${randomBytes(6).toString("hex")}`);
       let started: Generation | undefined;
@@ -303,6 +307,7 @@ export class DevSession {
           log: join(directory, "replicas.log"),
           engine,
           replicas,
+          clients,
           onPrinted,
           onSlow,
           websockets,
