@@ -265,6 +265,18 @@ const USERS: readonly Risk[] = [
     run: [...testsOf("cli", "access"), "apps/ledger/test/members-only", ...slow("test/limits")],
   },
   {
+    name: "A key without a party gets data, or a cluster cannot adopt parties.",
+    when: [
+      ...src("runtime", "access/ intake/admission"),
+      ...src("execution", "executor/party executor/next-readers"),
+      ...src("gateway", "http/"),
+      ...src("mirror", "live/"),
+      ...src("client", "gateway/"),
+      ...src("cli", "commands/serve"),
+    ],
+    run: testsOf("cli", "gateway-parties"),
+  },
+  {
     name: "The same rules give different results on two machines, or never end.",
     when: [
       ...src("rules"),
@@ -307,7 +319,12 @@ const USERS: readonly Risk[] = [
   {
     name: "`narses dev` or a new project fails a developer.",
     when: src("cli", "dev/ new/ commands/dev commands/new"),
-    run: [...testsOf("cli", "dev dev-failures"), "test/package/installed-programs", "test/docs/tutorial"],
+    run: [
+      ...testsOf("cli", "dev dev-failures dev-parties"),
+      "test/package/installed-programs",
+      "test/docs/tutorial",
+      "test/web/users",
+    ],
   },
   {
     name: "A deployment does not start, or loses its quorum.",
@@ -411,6 +428,11 @@ const PAGES: readonly Risk[] = [
     run: ["test/docs/from-a-program"],
   },
   { name: "The examples of the message log fail.", when: ["apps/docs/examples/log/"], run: e2e("message-log") },
+  {
+    name: "A company cannot manage its users as the manual says.",
+    when: inside("apps/docs/", "build/users examples/users/"),
+    run: ["test/web/users"],
+  },
   { name: "The page for browsers fails.", when: ["apps/docs/examples/page/"], run: ["test/package/installed-tools"] },
   {
     name: "The converted Express application fails.",
