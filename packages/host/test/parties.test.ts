@@ -17,7 +17,7 @@ const app: Application<Write> = {
   mayRead: () => true,
   partyOf(publicKey, { store }) {
     const party = store.get(toHex(publicKey)) as string | undefined;
-    if (party === "throws") throw new Error("broken");
+    if (party === "throws") throw new TypeError("broken");
     if (party === "spins") for (;;);
     return party;
   },
