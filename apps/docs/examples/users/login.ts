@@ -37,7 +37,10 @@ function discover({ issuer, clientId, secret }: LoginOptions["provider"]): Promi
 export async function createLogin(options: LoginOptions): Promise<{ web: Express; close(): void }> {
   const { party, origin, gateway, cluster, key } = options;
   const provider = await discover(options.provider);
+  if (!provider.serverMetadata().supportsPKCE()) throw new RangeError("the provider must support PKCE with S256");
   const client = await connectGateway({ url: gateway, cluster, key, app });
+  const { result: own } = await client.query({ type: "me" });
+  if (own?.role !== "login" || own.party !== party) throw new RangeError(`this is not the login key of ${party}`);
   const page = await build({ entryPoints: [pathOf("page.ts")], bundle: true, format: "esm", write: false });
   const html = readFileSync(pathOf("index.html"), "utf8");
 
@@ -45,6 +48,7 @@ export async function createLogin(options: LoginOptions): Promise<{ web: Express
   const secret = randomBytes(32);
   const verifierOf = (browserKey: string, attempt: string): string =>
     createHmac("sha256", secret).update(`${browserKey} ${attempt}`).digest("base64url");
+  const nonceOf = (browserKey: string, attempt: string): string => verifierOf(browserKey, `${attempt} nonce`);
 
   const policy = [
     "default-src 'self'",
@@ -67,12 +71,13 @@ export async function createLogin(options: LoginOptions): Promise<{ web: Express
 
   web.post("/login", async (request, response) => {
     const attempt = randomBytes(32).toString("hex");
-    const verifier = verifierOf(beginning.parse(request.body).key, attempt);
+    const browserKey = beginning.parse(request.body).key;
     const url = openid.buildAuthorizationUrl(provider, {
       redirect_uri: `${origin}/`,
       scope: "openid",
       state: attempt,
-      code_challenge: await openid.calculatePKCECodeChallenge(verifier),
+      nonce: nonceOf(browserKey, attempt),
+      code_challenge: await openid.calculatePKCECodeChallenge(verifierOf(browserKey, attempt)),
       code_challenge_method: "S256",
     });
     response.json({ attempt, url });
@@ -84,7 +89,7 @@ export async function createLogin(options: LoginOptions): Promise<{ web: Express
     const checks = {
       expectedState: attempt,
       pkceCodeVerifier: verifierOf(consent.key, attempt),
-      idTokenExpected: true,
+      expectedNonce: nonceOf(consent.key, attempt),
     };
     const tokens = await openid.authorizationCodeGrant(provider, returnedTo, checks);
     // The provider never gives a subject to another person, as it may an e-mail address.
@@ -93,10 +98,12 @@ export async function createLogin(options: LoginOptions): Promise<{ web: Express
   });
 
   const fail: ErrorRequestHandler = (error: Error, _request, response, _next) => {
-    console.error(`a login failed: ${JSON.stringify(error.message.slice(0, 300))}`);
+    const reason = error.cause instanceof Error ? `${error.message}: ${error.cause.message}` : error.message;
+    console.error(`a login failed: ${JSON.stringify(reason.slice(0, 300))}`);
     const refusal = client.refusalOf(error);
     if (refusal !== undefined) response.status(403).json({ message: refusal.message });
     else if (error instanceof NarsesError) response.status(503).json({ message: `the cluster reports ${error.code}` });
+    else if (error instanceof z.ZodError) response.status(400).json({ message: "the request is malformed" });
     else response.status(400).json({ message: "the provider has not confirmed it" });
   };
   return { web: web.use(fail), close: () => client.close() };

@@ -4,7 +4,7 @@ import { z } from "zod";
 export const hex32 = z.string().regex(/^[0-9a-f]{64}$/);
 const partyName = z.string().regex(/^[a-z0-9-]{1,40}$/);
 /** OpenID Connect allows a subject of up to 255 ASCII characters. */
-const user = z.string().regex(/^[ -~]{1,255}$/);
+const user = z.string().regex(/^[ -~]{1,255}$/, "must have 1 to 255 ASCII characters");
 
 export const founders = z.record(partyName, z.object({ manager: hex32, login: hex32, gateway: hex32 }));
 

@@ -1,5 +1,5 @@
 /** Starts the trial provider. Its accounts are the lines of a file, which it reads at every login. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { startProvider } from "./trial-provider.ts";
 
@@ -14,6 +14,6 @@ const secret = process.env["CLIENT_SECRET"];
 if (!secret) throw new RangeError("set CLIENT_SECRET to the secret that the login server will use");
 
 const hasAccount = (name: string): boolean =>
-  name !== "" && readFileSync(values.accounts, "utf8").split(/\r?\n/).includes(name);
+  name !== "" && existsSync(values.accounts) && readFileSync(values.accounts, "utf8").split(/\r?\n/).includes(name);
 const { issuer } = await startProvider({ port: Number(values.port), origin: values.origin, secret, hasAccount });
 console.log(`ready ${issuer}`);
