@@ -26,6 +26,8 @@ const QUEUEING_MS = 200;
 const LAG_SAMPLES = 3;
 /** A term was slow if its wait was twice the usual one, plus this much for the rounding to ticks. */
 const SLOW_TERM_MS = 10;
+/** Waiting for a share makes terms unequal, and the engine remembers its terms for about this long. */
+const TERMS_REMEMBERED_MS = 120_000;
 
 type Sources = Omit<StatusSources, "slow"> & { readonly measures: Measures };
 
@@ -79,7 +81,8 @@ export function watchSlowness(sources: Sources): SlownessWatch {
     // A frozen replica gets no ticks, so its samples grow old.
     if (latest === undefined || nowMs() - latest.atMs > SAMPLES_KEPT * SAMPLE_MS) return [];
     const lasting = lastingOf(history.flatMap((entry) => entry.slow));
-    return [...withUplink(self, lasting, latest), ...slowTerms(latest.engine)];
+    const terms = sources.shares.delayedAgoMs > TERMS_REMEMBERED_MS ? slowTerms(latest.engine) : [];
+    return [...withUplink(self, lasting, latest), ...terms];
   }
 
   return { tick, slow };

@@ -2,7 +2,7 @@
 import * as z from "zod";
 import { NarsesError } from "@narses/core";
 import { muteText } from "./voters.ts";
-import type { WhyReport } from "./why.ts";
+import { payerText, type WhyReport } from "./why.ts";
 import { bytesText, counted, listed, printable, seconds } from "../base/words.ts";
 
 /** The longest text and the longest list accepted in a report, because the replica may be Byzantine. */
@@ -210,7 +210,7 @@ function waiting({ waiting: w }: WhyReport): readonly string[] {
 const shares = (report: WhyReport): readonly string[] =>
   (report.shares?.payers ?? []).map(
     ({ client, bundles, owesMs, oldestMs }) =>
-      `  ${client.includes(" ") ? client : `client ${client.slice(0, 12)}…`}  owes ${seconds(owesMs)}; ${counted(bundles, "bundle")}, the oldest for ${seconds(oldestMs)}`,
+      `  ${payerText(client)}  owes ${seconds(owesMs)}; ${counted(bundles, "bundle")}, the oldest for ${seconds(oldestMs)}`,
   );
 
 const times = (count: number): string => (count === 1 ? "" : ` ×${count}`);

@@ -262,9 +262,12 @@ function findingsOf(sources: WhySources): readonly string[] {
   return found;
 }
 
+/** A payer is a client id, or a name such as "party acme". */
+export const payerText = (payer: string): string => (payer.includes(" ") ? payer : `client ${payer.slice(0, 12)}…`);
+
 function debtsOf({ bundles, payers }: NonNullable<ReplicaStatus["shares"]>): string {
-  const first = `the longest wait is that of client ${payers[0]?.client.slice(0, 12)}…`;
-  return `heavy clients to get their share of the time, which is no fault: it holds ${counted(bundles, "bundle")}, and ${first}`;
+  const first = `${payerText(payers[0]?.client ?? "")} has waited longest`;
+  return `heavy payers to have their turn, which is no fault: it holds ${counted(bundles, "bundle")} back, and ${first}`;
 }
 
 /** Reports missing blocks that every connected peer lacks. The peers may have pruned them permanently. */

@@ -47,7 +47,7 @@ const watching = (problems: string[]): Fault => ({
   begin: (replica) =>
     every(replica, 1_000, () => {
       const { reasons } = replica.core.health();
-      const blamed = replica.core.status().slow?.filter(({ part }) => part === "primary" || part === "busy-primary");
+      const blamed = replica.core.status().slow?.filter(({ part }) => part.endsWith("primary"));
       const found = [...reasons, ...(blamed ?? []).map(({ text }) => text)];
       problems.push(...found.map((text) => `${replica.name}: ${text}`));
     }),
