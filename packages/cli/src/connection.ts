@@ -18,7 +18,7 @@ import type { LoadedKey } from "@narses/admin/internal";
 import { CommandError, EXIT } from "./failure.ts";
 import { keyPath, readPassphrase, type ClientFlags } from "./options.ts";
 import { readCluster } from "./locations.ts";
-import { loadReaderKey, requireReadAccess } from "./read-access.ts";
+import { loadReaderKey, replicaKeyIn, requireReadAccess } from "./read-access.ts";
 import { tracerFromEnvironment } from "./tracer.ts";
 
 /** An open connection to a cluster, from `withConnection` or `openConnection`. */
@@ -103,15 +103,28 @@ export interface Opening {
 
 const takesAnyKey = ({ clients, reads }: ClusterConfig): boolean => clients === "open" && reads === undefined;
 
-async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: Opening): Promise<LoadedKey> {
-  const { anonymous = false, throwawayKey = false } = opening;
+/** What only the commands of Narses choose. */
+interface OwnOpening extends Opening {
+  readonly asksEveryReplica?: boolean;
+  /** The connection outlasts plans that restrict the cluster, so it uses `--key` even while any key would do. */
+  readonly isLasting?: boolean;
+}
+
+async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: OwnOpening): Promise<LoadedKey> {
+  const { anonymous = false, throwawayKey = false, isLasting = false } = opening;
   if ((anonymous || throwawayKey) && takesAnyKey(cluster)) {
+    // Earlier releases ignored the option here, so a key that cannot be used must not stop the command.
+    const own = isLasting && flags.key !== undefined ? await loadClientKey(flags).catch(() => undefined) : undefined;
+    if (own !== undefined) return { key: own, isReplica: false };
     const { generateSeed, signingKeyFromSeed } = await import("@narses/crypto");
     return { key: signingKeyFromSeed(generateSeed()), isReplica: false };
   }
   // A key that submits must be admitted like any client's, so it does not count as a replica's here.
   if (opening.acceptsReplicaKey === true) return { ...(await loadReaderKey(flags)), isReplica: false };
-  return anonymous ? loadReaderKey(flags) : { key: await loadClientKey(flags), isReplica: false };
+  if (!anonymous) return { key: await loadClientKey(flags), isReplica: false };
+  // The admin.key in a party's home need not have a party.
+  const ofReplica = cluster.parameters.admitsByParty === true && !isLasting ? await replicaKeyIn(flags) : undefined;
+  return ofReplica ?? loadReaderKey(flags);
 }
 
 const problemsOf = (transport: NetworkClientTransport): readonly (string | undefined)[] =>
@@ -183,7 +196,7 @@ export async function openConnection(flags: ClientFlags, opening: Opening = {}):
 /** Like `openConnection`, but a `given` key replaces the one that the flags name. */
 export async function openWithKey(
   flags: ClientFlags,
-  opening: Opening & { readonly asksEveryReplica?: boolean },
+  opening: OwnOpening,
   given: SigningKey | undefined,
 ): Promise<Connection> {
   const cluster = opening.cluster ?? (await readCluster(flags));

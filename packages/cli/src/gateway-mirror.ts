@@ -1,7 +1,7 @@
 /** Keeps the mirror of a gateway open. While it has none, the gateway orders its reads and refuses live questions. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient } from "@narses/client";
-import { NarsesError, type Application, type Logger } from "@narses/core";
+import { NarsesError, toHex, type Application, type Logger } from "@narses/core";
 import type { GatewayMirror } from "@narses/gateway/internal";
 import { within } from "@narses/host/internal";
 import { startMirror } from "@narses/mirror/internal";
@@ -42,11 +42,14 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
   const options = { logger: loggerOf(note), signal, ...(dir !== undefined && { dir }) };
   let mirror: Awaited<ReturnType<typeof startMirror>> | undefined;
   let problem: string | undefined;
+  let ownKey: string | undefined;
   let onTried = (): void => undefined;
   const tried = new Promise<void>((resolve) => (onTried = resolve));
 
   async function runOnce(): Promise<Error | undefined> {
-    mirror = await startMirror(await connect(signal), app, options, within);
+    const client = await connect(signal);
+    ownKey = toHex(client.publicKey);
+    mirror = await startMirror(client, app, options, within);
     if (signal.aborted) await mirror.close();
     else if (problem !== undefined) note("the mirror answers again");
     problem = undefined;
@@ -73,8 +76,13 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
     Promise.reject(
       new NarsesError("UNAVAILABLE", "the gateway's mirror is not open; its standard error output tells why"),
     );
+  // A page must not take the denial of the gateway's own key for the end of its login.
+  const isOwnDenial = ({ code, data }: NarsesError): boolean =>
+    code === "ACCESS_DENIED" && data["publicKey"] === ownKey;
   const unlessOfReader = (error: unknown): Promise<never> =>
-    error instanceof NarsesError && READERS_CODES.includes(error.code) ? Promise.reject(error) : missing();
+    error instanceof NarsesError && READERS_CODES.includes(error.code) && !isOwnDenial(error)
+      ? Promise.reject(error)
+      : missing();
   const kept = keep();
   return {
     tried,

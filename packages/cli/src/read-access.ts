@@ -6,6 +6,7 @@ import { NarsesError } from "@narses/core";
 import type { AppClient } from "@narses/client";
 import type { LoadedKey } from "@narses/admin/internal";
 import { CommandError, EXIT } from "./failure.ts";
+import { peekAtHome } from "./locations.ts";
 import { keyPath, readPassphrase, type ClientFlags } from "./options.ts";
 
 /** A replica that denies the key may be behind or Byzantine, so the others get this long to connect and admit it. */
@@ -24,6 +25,12 @@ export async function loadReaderKey(flags: ClientFlags): Promise<LoadedKey> {
   }
   const { loadKey } = await import("@narses/admin/internal");
   return loadKey(path, readPassphrase(flags.passphraseFile));
+}
+
+/** Returns the replica's key if --dir is a home, no --key is given, and this user can open that key. */
+export async function replicaKeyIn(flags: ClientFlags): Promise<LoadedKey | undefined> {
+  if (flags.key !== undefined) return undefined;
+  return loadReaderKey({ ...flags, key: peekAtHome(flags.dir ?? ".").key }).catch(() => undefined);
 }
 
 /**

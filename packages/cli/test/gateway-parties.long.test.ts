@@ -1,5 +1,5 @@
 /** Four replicas adopt `--clients application` by a plan, while their gateways and a page keep running. */
-import { rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, rmSync, writeFileSync } from "node:fs";
 import { connectGateway, type LiveAnswer } from "@narses/client";
 import { liveSigningInput } from "@narses/client/internal";
 import { requestId, sessionNumber, seqNum, toHex } from "@narses/core";
@@ -34,6 +34,8 @@ const keyOf = (name: Name) => signingKeyFromSeed(loadKeyFile(site.path(`${name}.
 const hexOf = (name: Name) => toHex(keyOf(name).publicKey);
 /** `open` has no tokens and signs with its own key, `keyed` has a token for each key, and `blind` has no mirror. */
 let gateways: Record<"open" | "keyed" | "blind", Served>;
+/** It signs nothing, and so would need no key before the cluster adopts parties. */
+let forwarding: Served;
 
 async function build(source: string): Promise<void> {
   writeFileSync(site.path("app.ts"), source);
@@ -66,6 +68,7 @@ beforeAll(async () => {
     keyed: await serve("keyed", "--app @rules --mirror --tokens @tokens"),
     blind: await serve("blind", "--app @rules"),
   };
+  forwarding = await serve("forwarding", "--app @rules --mirror --forward-only");
 });
 afterAll(() => site.close());
 
@@ -86,7 +89,7 @@ test("the preflight check refuses a partyOf that is missing, throws or never end
 });
 
 test("a running cluster adopts the choice, and only the members' streams go on", async () => {
-  const page = await pageOf("ann");
+  const page = await pageOf("ann", forwarding);
   onTestFinished(() => page.close());
   await page.submit({ [hexOf("gateway")]: "acme", [hexOf("ann")]: "acme", [hexOf("removed")]: "acme" });
   const events = page.events({ from: 1 });
@@ -102,7 +105,13 @@ test("a running cluster adopts the choice, and only the members' streams go on",
   const warnings = await signedPlan("--app @rules --clients application");
   expect(warnings).toMatch(/clients: open → application/);
   expect(warnings).toMatch(/mirrors and replicas of release 0\.6 stop.*`narses serve --mirror` of release 0\.7/s);
-  await site.expectOutput("cluster apply @plan --dir @log", 0, /partyOf would lock out the key that applies it/);
+  const applied = await site.run("cluster apply @plan --dir @log");
+  expect(applied).toEqual({ exit: 0, text: expect.stringMatching(/partyOf would lock out the key that applies it/) });
+  expect(applied.text).not.toMatch(/not in epoch 1 yet|may not have begun/);
+  for (const replica of site.replicas) expect(JSON.stringify(replica.why().problems)).not.toContain("partyOf");
+  // A party's home has an admin.key, to which these rules give no party.
+  copyFileSync(site.path("log/admin.key"), site.path("log/replica-1/admin.key"));
+  await site.ok("status --dir @log/replica-1");
 
   const { seq } = await page.submit({});
   expect((await events.next()).value).toMatchObject({ seq, event: SECRET });
@@ -219,6 +228,13 @@ test("the approvers apply a plan although no key has a party, and can give the c
   const manager = await pageOf("ann");
   await manager.submit({ [hexOf("ann")]: null, [hexOf("gateway")]: null }).catch(() => undefined);
   manager.close();
+  // The gateway has lost its own key too, and cannot judge a page's.
+  await eventually(async () => {
+    const proof = await keyProofs({ clusterId: manager.epochs.clusterId, key: keyOf("ann") })(AbortSignal.timeout(9e3));
+    expect(
+      (await fetch(`${forwarding.url}/receipts/1:0`, { headers: { authorization: `Bearer ${proof}` } })).status,
+    ).toBe(503);
+  });
   await signedPlan(`--clients listed --admit ${hexOf("stranger")}`);
   await site.ok("cluster apply @plan --dir @log --key @stranger.key --home @log/replica-0");
   await site.ok("status --dir @log --key @stranger.key");

@@ -34,7 +34,7 @@ const PARTY_WARNINGS: readonly string[] = [
     "admin.key and the keys of gateways, mirrors and jobs. Plans and `status` still work with a replica's home",
   "mirrors and replicas of release 0.6 stop, and no replica can go back to it. Its pages can still submit and ask, " +
     "but get no events and fetch no receipts",
-  "each gateway must be `narses serve --mirror` of release 0.7. One of 0.6 shows events and receipts to anybody while " +
+  "each gateway must be `narses serve --mirror` of release 0.7, with a --key that has a party. One of 0.6 shows events and receipts to anybody while " +
     "its own key has a party, and one of 0.7 without a mirror serves no data",
 ];
 

@@ -101,7 +101,7 @@ async function serve({ output, signal }: CommandContext, flags: ServeFlags, prod
   const app = await appOf(product, flags);
   if (flags.mirror === true && app === undefined)
     throw usage("a mirror runs the application's rules; add --app with their folder", "mirror");
-  const opening = { signal, note, app, anonymous: forwardOnly, limits: { calls: CALLS_MAX } };
+  const opening = { signal, note, app, anonymous: forwardOnly, isLasting: true, limits: { calls: CALLS_MAX } };
   await withConnection(flags, opening, async (connection) => {
     const { clusterId } = connection.epochs;
     const state = flags.state ?? join(flags.dir ?? ".", "gateway");

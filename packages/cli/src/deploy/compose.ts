@@ -183,7 +183,8 @@ function targetsOf(deployment: HostDeployment): Targets {
 function statusCommand({ name, product, flags, homes: [first] }: HostDeployment): string {
   if (first === undefined) return "ps";
   const unlock = flags.passphraseFile === undefined ? "" : ` --passphrase-file ${PASSPHRASE}`;
-  if (CLIENT_FILES.every((file) => existsSync(join(flags.dir, file)))) return `run --rm client status${unlock}`;
+  const hasClient = CLIENT_FILES.every((file) => existsSync(join(flags.dir, file)));
+  if (hasClient && first.cluster.parameters.admitsByParty !== true) return `run --rm client status${unlock}`;
   const key = shellWord(posix.join(HOME, ...relative(first.home, first.keyPath).split(sep)));
   return `exec ${name}-${first.self} ${product.name} status --dir ${HOME} --key ${key}${unlock}`;
 }

@@ -119,7 +119,7 @@ export class Access {
 export function explainDenial(cluster: ClusterConfig, publicKey: string): string {
   const { name, reads, clients, clientKeys, parameters } = cluster;
   if (parameters.admitsByParty === true)
-    return `key ${publicKey} belongs to no party of cluster "${name}". Log in again, or have your party enrol it. An operator can read with the key of a replica`;
+    return `key ${publicKey} belongs to no party of cluster "${name}". A user logs in again, and a program needs a key that its party has enrolled; see operate/parties.md in the manual`;
   const refusal = `key ${publicKey} may not read cluster "${name}"`;
   const isUnlisted = clients === "listed" && !clientKeys.includes(publicKey);
   if (reads === "application" && !isUnlisted) {

@@ -124,7 +124,7 @@ export class Answerer {
   }
 
   #hasParty(asker: Asker, reads: ReadSet | undefined): Uint8Array {
-    const { app, logger } = this.#parts;
+    const { app, epochs, logger } = this.#parts;
     const noting: Application = {
       apply: () => undefined,
       partyOf(key, context) {
@@ -136,6 +136,8 @@ export class Answerer {
       const version = appVersionIn(context.state);
       const { party, failure } = partyIn({ ...context, app: noting, version }, asker.publicKey);
       if (failure === undefined) return encodeResult({ status: "ok", value: party !== undefined });
+      // A plan can bring `partyOf` with new rules, which begin with the first block of their epoch.
+      if (version < (epochs.current.cluster.appVersion ?? 1)) return FAILED;
       logger.error({ stack: failure }, "partyOf failed, so the key is refused");
       return FAILED;
     };

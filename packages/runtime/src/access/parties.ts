@@ -13,7 +13,7 @@ import type { ReplicaParts } from "../parts.ts";
 import type { Supervisor } from "../supervision/supervisor.ts";
 import { createLogLimiter, type LogLimiter } from "../telemetry/log.ts";
 
-export type PartyParts = Pick<ReplicaParts, "cluster" | "app" | "state" | "clock" | "logger">;
+export type PartyParts = Pick<ReplicaParts, "cluster" | "epochs" | "app" | "state" | "clock" | "logger">;
 
 export interface PartySources {
   readonly executor: Pick<Executor, "head">;
@@ -84,9 +84,9 @@ export class Parties {
     return true;
   }
 
-  /** Returns undefined if `partyOf` did not end, or has not ended for another key a moment ago. */
+  /** Returns undefined if `partyOf` cannot answer now, for example because it has not ended for another key. */
   #ask(key: string): Answer | undefined {
-    const { cluster, app, state, clock } = this.#parts;
+    const { cluster, epochs, app, state, clock } = this.#parts;
     const { executor, supervisor } = this.#sources;
     if (clock.monotonicMs() < this.#pausedUntilMs) return undefined;
     const reads = new Map<string, Uint8Array | undefined>();
@@ -113,8 +113,12 @@ export class Parties {
       },
     };
     const version = appVersionIn(noting);
+    const rules = rulesAt(app, version);
+    // A plan can bring `partyOf` with new rules, which begin with the first block of their epoch.
+    if (rules.partyOf === undefined && version < ((epochs?.current.cluster ?? cluster).appVersion ?? 1))
+      return undefined;
     const ordered = cluster.parameters.orderedKeys === true;
-    const context = { app: rulesAt(app, version), state: noting, ordered, version, place };
+    const context = { app: rules, state: noting, ordered, version, place };
     const run = (): PartyVerdict => partyIn(context, fromHex(key));
     const verdict = supervisor === undefined ? run() : supervisor.briefly(run, PARTY_MS_MAX, () => !isInStore);
     if (verdict === undefined) {
