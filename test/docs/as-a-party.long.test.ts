@@ -68,9 +68,13 @@ test("four parties found and administer a ledger, replace a party and restore a 
     await as(party, `member join ${home} `, ["FINGERPRINT", fingerprint]).ends();
     await as(party, `start --home ${home}`).prints(READY);
   };
-  const apply = async (plan: string, signers = staying) => {
-    for (const party of signers) await as(party, "cluster sign", ["upgrade.json", plan]).ends();
-    await as("birch", "cluster apply", ["upgrade.json", `${plan} --timeout 120`]).ends();
+  const apply = async (plan: string, joining?: string) => {
+    await reader.follow("approve upgrade.json", ["upgrade.json", plan]).ends();
+    const [, id = ""] =
+      /approve (\w{64}) --home birch/.exec(await reader.shell("npx x status --dir birch").ends()) ?? [];
+    for (const party of joining === undefined ? ["birch"] : [joining, "birch"])
+      await reader.follow("ID --home birch", ["ID", id], ["birch", party]).ends(/is waiting/);
+    await reader.follow("ID --home cobalt", ["ID", `${id} --timeout 120`]).ends(/is applied/);
   };
 
   for (const party of [...staying, "delta"]) {
@@ -102,10 +106,11 @@ test("four parties found and administer a ledger, replace a party and restore a 
   await reader.shell("cp elm/member.json elm.json").ends();
   await reader.follow("plan elm-joins", ["DELTA_KEY", keyIn(reader, "delta.json", "adminKey")]).ends();
   const parties = [...staying, "elm"];
-  await apply("elm-joins.json", parties);
+  await apply("elm-joins.json", "elm");
   await elm.prints(READY);
   await reader.follow("admins set", ["delta", "elm"]).ends(PENDING, 4);
-  await reader.follow("admins set", ["delta", "elm"], ["--dir acme", "--dir birch"]).ends();
+  const [command] = /admins set --pending \w+/.exec(await reader.shell("npx x status --dir birch").ends()) ?? [];
+  await reader.shell(`npx narses-ledger ${command} --dir birch`).ends();
 
   await as("elm", "snapshot save").ends();
   await reader.shell("npx narses-ledger stop --home cobalt; rm -r cobalt/data").ends();

@@ -85,7 +85,16 @@ const DISKS: readonly Risk[] = [
       ...src("admin", "archive/ change/hand-over cluster/history"),
       ...src("cli", "archive/ commands/archive"),
     ],
-    run: testsOf("cli", "pruning archive hand-over quiet-cluster"),
+    run: testsOf("cli", "pruning archive archive-restore hand-over quiet-cluster"),
+  },
+  {
+    name: "A plan is lost, forged or misreported on its way to the approvers.",
+    when: [
+      ...src("host", "reconfiguration/mailbox reconfiguration/plans-call reconfiguration/posted-plan"),
+      ...src("admin", "change/ cluster/caller cluster/waiting-plans"),
+      ...src("cli", "change/ cluster/waiting-plans"),
+    ],
+    run: testsOf("cli", "approve"),
   },
 ];
 
@@ -374,7 +383,7 @@ const LEDGER: readonly Risk[] = [
   {
     name: "The parties cannot administer their ledger.",
     when: inside("apps/ledger/src/", "cli/ state-machine/"),
-    run: [...long("apps/ledger/test/", "rights-cli members-only"), "test/docs/as-a-party"],
+    run: [...long("apps/ledger/test/", "rights-cli members-only approval-commands"), "test/docs/as-a-party"],
   },
   {
     name: "The explorer shows something false.",

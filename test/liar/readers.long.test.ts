@@ -68,6 +68,7 @@ const WITHOUT_A_CASE = {
     "narses bench latency",
   ],
   "the tests of the handover and the simulator play its liar": ["hand-over"],
+  "the tests of the mailboxes play its liar": ["plans", "narses cluster approve"],
   "the tests of abandonment play its liar": ["narses cluster abandon sign", "narses cluster abandon apply"],
 };
 

@@ -8,10 +8,13 @@ export {
   readArchive,
   saveEpochs,
 } from "./archive/files.ts";
+export { giveBlocksBack, type BlockSource, type Taken } from "./archive/give-back.ts";
 export { archiveKey, reportArchived } from "./archive/report.ts";
 export { applyPlan } from "./change/apply.ts";
+export { approveFrom, approvePlan, fetchPlan, standingOf, type Approved, type Standing } from "./change/approve.ts";
 export { openAsker, type ReadyAnswer } from "./change/ask-ready.ts";
 export { expiryText } from "./change/expiry.ts";
+export { idOf } from "./change/mailboxes.ts";
 export { readMerged } from "./change/merge.ts";
 export { PLAN_EXPIRY } from "./change/needed-features.ts";
 export { GOAL_FIELDS, type Goal } from "./change/next-config.ts";
@@ -47,13 +50,15 @@ export { refuseOldPrograms } from "./cluster/old-programs.ts";
 export {
   collectReports,
   replicaState,
+  reportsOf,
   whyUnanswered,
   type ReplicaReport,
   type ReplicaState,
 } from "./cluster/replica-report.ts";
+export { replicasWithOtherPlans, waitingPlansIn } from "./cluster/waiting-plans.ts";
 export { readJsonFile } from "./json-file.ts";
 export { loadKey, type LoadedKey } from "./keys.ts";
-export type { AdminOptions, ChangeOptions } from "./options.ts";
+export { taskOf, type AdminOptions, type ChangeOptions } from "./options.ts";
 export { saveSnapshot, type SavedSnapshot } from "./snapshot/save.ts";
 export { count, plural, seconds, visible } from "./text.ts";
 export {

@@ -51,6 +51,15 @@ export function peekAtHome(home: string): HomePaths {
   };
 }
 
+/** Returns the public key that a key file names, or undefined if the file cannot be read. It needs no passphrase. */
+export function publicKeyIn(path: string): unknown {
+  try {
+    return (readJsonFile(path) as { readonly publicKey?: unknown } | null)?.publicKey;
+  } catch {
+    return undefined;
+  }
+}
+
 const listed = (paths: readonly string[]): string =>
   `${paths.slice(0, NAMED_MAX).join(", ")}${paths.length > NAMED_MAX ? ", …" : ""}`;
 

@@ -13,3 +13,4 @@ export { APP_KEY_BYTES_MAX } from "./state/state-keys.ts";
 export { guardWith } from "./guard/guard.ts";
 export { UNKNOWN } from "./guard/unknown-traps.ts";
 export { needsParty, partyIn, type PartyVerdict } from "./executor/party.ts";
+export { hasWithdrawn } from "./reconfiguration/withdrawals.ts";

@@ -5,3 +5,16 @@ export { jsonText, linkFileOf, linkFilesBeside, linkFilesOf, writeClusterFile } 
 export { dryStart } from "./start/dry-start.ts";
 export { within } from "./home/time-limit.ts";
 export { isLoopbackAddress } from "./home/endpoints.ts";
+export { readHomeFiles } from "./home/home.ts";
+export { PLAN_BYTES_MAX } from "./limits.ts";
+export type { MailboxAnswer } from "./reconfiguration/mailbox.ts";
+export { mailboxAnswer, plansSigningInput } from "./reconfiguration/plans-call.ts";
+export {
+  fateOf,
+  keysThatCount,
+  planIdOf,
+  readSteps,
+  withSignatures,
+  type PostedStep,
+  type ReadStep,
+} from "./reconfiguration/posted-plan.ts";

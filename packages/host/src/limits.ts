@@ -73,3 +73,7 @@ export const SCRUB_REST_MS_MAX = 86_400_000;
 export const REPAIR_POLL_MS = 100;
 /** A running replica repairs its stores at most this often in an hour. It then stops with DATA_CORRUPT. */
 export const REPAIRS_PER_HOUR_MAX = 10;
+/** The plans that one approver can keep in a replica's mailbox. A further one displaces only one of its own. */
+export const PLANS_PER_APPROVER_MAX = 8;
+/** The most bytes of a plan in a mailbox, with its signatures. A larger plan travels as a file. */
+export const PLAN_BYTES_MAX: number = 63 << 10;

@@ -92,7 +92,7 @@ test("an unlisted key gets no data from any control call", async () => {
 
   const unproven = await new RawClient(new Epochs(cluster), network.client()).start();
   const unlisted = await new RawClient(new Epochs(cluster), network.client()).start();
-  const restricted = methods.filter((name) => !["epochs", "authenticate", "hand-over"].includes(name));
+  const restricted = methods.filter((name) => !["epochs", "authenticate", "hand-over", "plans"].includes(name));
   for (const method of restricted) {
     const value = {
       code: "PROOF_REQUIRED",

@@ -73,7 +73,7 @@ test("no control call gives data to a removed key, a stranger or a connection wi
     .catch((error: { data: { answer: { message: string } } }) => error.data.answer.message);
   const methods = String(listing).split("; the methods are ")[1]?.split(", ") ?? [];
   expect(methods).toEqual(expect.arrayContaining(["block", "snapshot", "events", "read", "trace", "rehearse"]));
-  const PUBLIC = ["authenticate", "epochs", "hand-over"];
+  const PUBLIC = ["authenticate", "epochs", "hand-over", "plans"];
   for (const [key, code] of [
     [bob, "ACCESS_DENIED"],
     [eve, "ACCESS_DENIED"],

@@ -1,8 +1,10 @@
 /** `narses/admin` reconfigures a cluster, saves and restores snapshots, and reports health, as the commands do. */
 export {
   applyPlan,
+  approvePlan,
   clusterHealth,
   describePlan,
+  fetchPlan,
   planChange,
   readArchive,
   readPlan,

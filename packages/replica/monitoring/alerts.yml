@@ -171,7 +171,7 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.job }}: {{ $value }} decisions about rights are pending in the application"
+          summary: "{{ $labels.job }}: {{ $value }} plans or decisions about rights wait for the parties"
           description: Run `status` to see them. A delayed takeover takes effect unless somebody objects in time.
           runbook: apps/docs/runbooks/pending-decision.md
 

@@ -56,7 +56,9 @@ export { Trace } from "./telemetry/trace.ts";
 export { appVersionsOf, type AppVersions } from "./features.ts";
 export type { Fork } from "./forks/fork.ts";
 export { dependsOnLeavers } from "./epochs/catch-up.ts";
-export { HAND_OVER_CALL } from "./epochs/hand-over-call.ts";
+export type { WaitingPlan } from "./base/waiting-plan.ts";
+export { packBlocks } from "./epochs/block-offer.ts";
+export { HAND_OVER_CALL, handOverAnswer, handOverSigningInput } from "./epochs/hand-over-call.ts";
 export {
   blocksSchema,
   blocksText,
@@ -68,6 +70,7 @@ export {
   keptBy,
   missingOn,
   notHandedOver,
+  sizeOf,
   spreadOf,
   unionOf,
   type Blocks,

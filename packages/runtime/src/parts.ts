@@ -30,6 +30,7 @@ import type { Incidents } from "./telemetry/incidents.ts";
 import type { Probe } from "./telemetry/probe.ts";
 import type { Trace } from "./telemetry/trace.ts";
 import type { Clock } from "./base/ticker.ts";
+import type { WaitingPlan } from "./base/waiting-plan.ts";
 
 /** Creates an engine that uses PBFT's messages and records. */
 export type EngineFactory = (config: EngineConfig, tools: EngineTools, recovered?: RecoveredOf) => EngineOf;
@@ -50,6 +51,8 @@ export interface ReplicaParts {
   readonly calls?: Readonly<Record<string, (params: unknown) => unknown>>;
   /** The public keys, in hex, of joining replicas that may read before they are members. */
   readonly guests?: { has(key: string): boolean };
+  /** Lists the plans that wait in the host's mailbox. It may read the state. */
+  readonly plans?: () => readonly WaitingPlan[];
   /** Called after each block is executed, while the state is exactly the state after that block. */
   readonly onExecuted?: (block: Block) => void;
   readonly app: StateMachine;

@@ -36,7 +36,7 @@ test("a member takes blocks only from a retired key that has signed for this mem
   const requests = [{ seq: 7, offset: 0 }];
   const call = createHandOverCall(
     { self: replicaId(0), cluster, clusterId, epochs, verifyingKey },
-    { backfill: { exchange: () => requests }, pruner: { holdings: keeper(8) } },
+    { backfill: { exchange: () => requests, refusedFrom: () => undefined }, pruner: { holdings: keeper(8) } },
   );
   const greeting = (replica: number, signer: number, member: number) => {
     const signed = handOverSigningInput(clusterId, cluster.replicas[member]?.networkKey ?? "");
@@ -64,7 +64,7 @@ test.each([256, 65_536])("a large block arrives in calls of %i bytes, although s
   donors.want({ first: seq, last: seq });
   let calls = 0;
   for (let round = 0; round < 20; round++) {
-    for (const packed of await offer.pack(donors.exchange("leaver", []), callBytes)) {
+    for (const packed of await offer.pack(donors.exchange("leaver", []), { bundleBytesMax: callBytes })) {
       expect(encodePayload({ parts: packed }).length).toBeLessThanOrEqual(callBytes);
       if (++calls % 13 !== 0) donors.exchange("leaver", packed);
     }

@@ -2,6 +2,7 @@
 import type { ClusterConfig } from "@narses/core";
 import { checkAddresses } from "@narses/network";
 import { AdminError } from "@narses/core/internal";
+import { visible } from "../text.ts";
 
 /** @throws NarsesError CONFIG_INVALID, naming an address at which no replica can be reached. */
 export function refuseBadAddresses(next: ClusterConfig): void {
@@ -10,7 +11,7 @@ export function refuseBadAddresses(next: ClusterConfig): void {
   for (const { id, addresses } of next.replicas) {
     for (const address of addresses) {
       const invalid = (problem: string): AdminError =>
-        new AdminError("CONFIG_INVALID", "invalid", `the address ${address} of replica ${id} ${problem}`, {
+        new AdminError("CONFIG_INVALID", "invalid", `the address ${visible(address)} of replica ${id} ${problem}`, {
           field: "address",
         });
       if (/\/tcp\/0+(\/|$)/.test(address)) throw invalid("has port 0, which nobody can dial; name its real port");

@@ -1,13 +1,14 @@
 /** Checks a fully signed plan, submits its steps, and waits for each new epoch and for the history. */
 import { setTimeout as delay } from "node:timers/promises";
 import { configDigestOf, type AppClient, type Submitted } from "@narses/client";
-import { toHex, type ErrorCode } from "@narses/core";
+import { toHex, type ErrorCode, type NarsesError } from "@narses/core";
 import { AdminError } from "@narses/core/internal";
 import { bringsReplica, noticesOf, noticeLines } from "../cluster/notices.ts";
 import { refuseMissingFeatures, refuseOldPrograms } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";
 import { taskOf, type ChangeOptions, type Task } from "../options.ts";
 import { refuseExpired } from "./expiry.ts";
+import { withFate } from "./fate.ts";
 import { HandOver } from "./hand-over.ts";
 import { refuseLockOut } from "./lock-out.ts";
 import { featuresNeededBy } from "./needed-features.ts";
@@ -111,6 +112,8 @@ async function submit(step: PlanStep, job: Job): Promise<Pick<Applied, "block" |
     return { block: seq, lastSlot: (result as { readonly lastSlot: number }).lastSlot };
   } catch (error) {
     if (isDecided(error) && isResumable(job.plan)) return undefined;
+    // Only the epoch that has begun tells whether this plan has won.
+    if (error instanceof AdminError && error.code === "EPOCH_STALE") await untilEpoch(step.next.epoch, job);
     throw error;
   }
 }
@@ -124,6 +127,7 @@ function alreadyApplied({ client, plan }: Job): Applied {
 /** New rules begin with the first block of their epoch, and the old `mayRead` may admit nobody who could order one. */
 async function beginRules({ current, next }: OpenStep, { client, signal, report }: Job): Promise<void> {
   if (next.reads !== "application" || next.appVersion === current.appVersion) return;
+  if (next.parameters.admitsByParty === true) return; // The replicas order that block by themselves.
   await client.change({ config: "the first block", signatures: [] }, { signal }).catch((error: unknown) => {
     // A refused change was still ordered, which is its only purpose.
     if (client.refusalOf(error) === undefined)
@@ -175,8 +179,13 @@ async function applyNext(job: Job): Promise<Applied | undefined> {
  */
 export async function applyPlan(client: AppClient, plan: Plan, options: ApplyOptions = {}): Promise<Applied> {
   const task = { ...options, ...taskOf(options, ["dryRun", "wait"]), client, plan };
-  const job = { ...task, handOver: new HandOver(task) };
-  if (options.dryRun === true || options.wait === false || !job.handOver.changesMembers) return applySteps(job);
+  return applyWithHistory({ ...task, handOver: new HandOver(task) }).catch((error: unknown) => {
+    throw withFate(error, plan, client.epochs);
+  });
+}
+
+async function applyWithHistory(job: Job): Promise<Applied> {
+  if (job.dryRun === true || job.wait === false || !job.handOver.changesMembers) return applySteps(job);
   const applied = await applySteps(job).catch((error: unknown) => resumeOnlyStep(job, error));
   const blocksAtRisk = await job.handOver.afterPlan();
   return blocksAtRisk.length === 0 ? applied : { ...applied, blocksAtRisk };
@@ -241,7 +250,10 @@ async function stillBehind(members: readonly number[], { client, timeoutMs, sign
   };
   for (const untilMs = Date.now() + timeoutMs; behind.size > 0 && Date.now() < untilMs; await delay(BEGUN_POLL_MS)) {
     signal.throwIfAborted();
-    await Promise.allSettled([...behind].map(ask));
+    const results = await Promise.allSettled([...behind].map(ask));
+    // The new epoch does not let this client ask, and a quorum has told it so.
+    const isDenied = ({ reason }: PromiseRejectedResult): boolean => (reason as NarsesError).code === "ACCESS_DENIED";
+    if (results.some((result) => result.status === "rejected" && isDenied(result))) return [];
   }
   return [...behind];
 }

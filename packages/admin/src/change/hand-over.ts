@@ -31,8 +31,13 @@ type Job = Task & Pick<ChangeOptions, "without"> & { readonly client: AppClient;
 /** A former member that is not reached within this time has stopped. */
 const LEAVER_CONNECT_MS = 5_000;
 
+const RESTORE = "To give it back, stop that replica, and run `archive OLD_HOME --restore`";
+
 const isSame = (a: ClusterConfig, b: ClusterConfig, id: number): boolean =>
   a.replicas[id]?.publicKey === b.replicas[id]?.publicKey;
+
+export const changesMembers = (planned: ClusterConfig, goal: ClusterConfig): boolean =>
+  bringsReplica(planned, goal) || bringsReplica(goal, planned);
 
 export class HandOver {
   readonly #job: Job;
@@ -65,7 +70,7 @@ export class HandOver {
   }
 
   get changesMembers(): boolean {
-    return this.#leaving.length > 0 || bringsReplica(this.#planned, this.#goal);
+    return changesMembers(this.#planned, this.#goal);
   }
 
   /** Notes what the leaving replicas hold before a step, and returns lines about the blocks that only they have. */
@@ -133,7 +138,8 @@ export class HandOver {
     const lost = this.#onNoMember(watched.reports);
     if (this.#leaving.length === 0) return open;
     const old = `the old replica ${this.#leaving.join(", ")}`;
-    if (lost.length > 0) report("warning", `no member holds ${blocksText(lost)}; ${old} may have the only copy`);
+    if (lost.length > 0)
+      report("warning", `no member holds ${blocksText(lost)}; ${old} may have the only copy. ${RESTORE}`);
     else if (open.length === 0) report("note", `the history is handed over, so ${old} holds no block that is needed`);
     return unionOf([...open, ...lost]);
   }

@@ -2,11 +2,14 @@
 import { PARAMETER_DEFAULTS, quorums, type ClusterConfig, type Parameters, type ReplicaInfo } from "@narses/core";
 import { clientsChoiceOf } from "@narses/core/internal";
 import { approversOf, signersOf } from "@narses/client";
+import { keysThatCount } from "@narses/host/internal";
+import { visible } from "../text.ts";
 import { statedWarnings } from "../upgrade/warnings.ts";
 import { expiryText } from "./expiry.ts";
 import type { PlanStep } from "./plan-file.ts";
 
-const addressesOf = ({ addresses }: ReplicaInfo): string => addresses.join(", ");
+/** An address is the only free text of a plan, and another party has written it. */
+const addressesOf = ({ addresses }: ReplicaInfo): string => visible(addresses.join(", "));
 /** Abbreviates a key that leaves. A new key is always shown in full, because an attacker can easily match a prefix. */
 const short = (key: string): string => `${key.slice(0, 8)}…`;
 
@@ -119,10 +122,13 @@ export function approvalsOf(current: ClusterConfig, { clusterId, next, change }:
 
 /** Returns whether a plan needs this key: as an approver, as a joining replica or as a new administrator. */
 export const countsFor = (current: ClusterConfig, { next }: PlanStep, key: string): boolean =>
-  approversOf(current).keys.includes(key) ||
-  (next.admins?.keys.includes(key) ?? false) ||
-  (next.replicas.some(({ publicKey }) => publicKey === key) &&
-    !current.replicas.some(({ publicKey }) => publicKey === key));
+  keysThatCount(current, next).has(key);
+
+/** Lists what differs between two configurations. */
+export const changeLines = (current: ClusterConfig, next: ClusterConfig): readonly string[] => [
+  ...replicaLines(current, next),
+  ...otherLines(current, next),
+];
 
 export const newAdminsText = (missing: number): string =>
   `${missing} more of the new administrators must sign, to prove that they hold their keys`;
@@ -131,8 +137,7 @@ export function planText(current: ClusterConfig, step: PlanStep): string {
   const { next } = step;
   const { have, needed, newcomers, successors } = approvalsOf(current, step);
   const lines = [
-    ...replicaLines(current, next),
-    ...otherLines(current, next),
+    ...changeLines(current, next),
     ...cautionLines(current, next),
     ...statedWarnings({ current, next }).map((warning) => `warning: ${warning}`),
   ];

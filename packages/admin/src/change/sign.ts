@@ -6,6 +6,7 @@ import { configTextOf } from "@narses/client/internal";
 import { trialOf } from "@narses/host";
 import { loadKey } from "../keys.ts";
 import { refuseExpired } from "./expiry.ts";
+import { withFate } from "./fate.ts";
 import { openSteps, refuseInvalidSteps, refuseOtherCluster, stepsText, type OpenStep } from "./open-steps.ts";
 import { nameOf, type Plan, type PlanStep } from "./plan-file.ts";
 import { countsFor } from "./plan-text.ts";
@@ -35,12 +36,16 @@ export function reviewPlan(epochs: Epochs, plan: Plan): readonly OpenStep[] {
         `${nameOf(first)} differs from its signed text; create a new plan`,
       );
   }
-  const open = openSteps(plan, epochs);
-  if (open.length === 0)
-    throw new AdminError("EPOCH_STALE", "applied", `${nameOf(first)} has already been applied`, { file: first.file });
-  refuseInvalidSteps(epochs, open);
-  refuseExpired(first);
-  return open;
+  try {
+    const open = openSteps(plan, epochs);
+    if (open.length === 0)
+      throw new AdminError("EPOCH_STALE", "applied", `${nameOf(first)} has already been applied`, { file: first.file });
+    refuseInvalidSteps(epochs, open);
+    refuseExpired(first);
+    return open;
+  } catch (error) {
+    throw withFate(error, plan, epochs);
+  }
 }
 
 /**

@@ -6,6 +6,7 @@ import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";
 import { taskOf, type ChangeOptions } from "../options.ts";
 import { order } from "./apply.ts";
+import { withFate } from "./fate.ts";
 import { PLAN_WITHDRAWAL } from "./needed-features.ts";
 import { refuseOtherCluster } from "./open-steps.ts";
 import { nameOf, type Plan } from "./plan-file.ts";
@@ -45,7 +46,7 @@ export async function withdrawSignature(
   if (step === undefined) {
     const [first] = plan;
     const message = `${nameOf(first)} is for epoch ${first.next.epoch}, which has already begun, so nobody can apply it`;
-    throw new AdminError("EPOCH_STALE", "refused", message, { file: first.file });
+    throw withFate(new AdminError("EPOCH_STALE", "refused", message, { file: first.file }), plan, client.epochs);
   }
   const signer = toHex(key.publicKey);
   if (!approversOf(cluster).keys.includes(signer)) {

@@ -2,6 +2,8 @@
 import { quorums, TICK_MS, traitsOf, type ClusterConfig } from "@narses/core";
 import { seconds } from "../text.ts";
 import type { ReplicaReport, ReplicaState } from "./replica-report.ts";
+import type { WaitingPlan } from "@narses/runtime";
+import { waitingPlansIn } from "./waiting-plans.ts";
 
 /** Long enough for most elections and view changes, and for replicas that have just started to connect. */
 export const SETTLE_MS = 2_000;
@@ -84,11 +86,20 @@ export interface ClusterHealth {
   /** A block that differs between replicas. It is the first one if they have compared their chains. */
   readonly divergedAt: number | undefined;
   readonly reports: readonly ReplicaReport[];
+  /** The plans that more than f replicas report as waiting for approvals. Absent if there are none. */
+  readonly plans?: readonly WaitingPlan[];
 }
 
 export function healthOf(reports: readonly ReplicaReport[], cluster: ClusterConfig): ClusterHealth {
   const up = answeringOf(reports, cluster);
   const ordering = orders(up, cluster);
   const divergedAt = splitAt(up);
-  return { healthy: ordering && divergedAt === undefined, ordering, divergedAt, reports };
+  const plans = waitingPlansIn(reports, cluster);
+  return {
+    healthy: ordering && divergedAt === undefined,
+    ordering,
+    divergedAt,
+    reports,
+    ...(plans.length > 0 && { plans }),
+  };
 }

@@ -3,7 +3,7 @@ import type { AppClient, Client } from "@narses/client";
 import { NarsesError, REPLICAS_MAX, type Notice } from "@narses/core";
 import type { NetworkClientTransport } from "@narses/network";
 import { ConnectedClient } from "@narses/client/internal";
-import { blocksSchema, heldIn, holdingsSchema, type Holdings } from "@narses/runtime";
+import { blocksSchema, heldIn, holdingsSchema, type Holdings, type WaitingPlan } from "@narses/runtime";
 import { untilConnected } from "./choice.ts";
 import * as z from "zod";
 
@@ -84,6 +84,8 @@ export interface ReplicaState {
     | undefined;
   /** What its state machine tells operators. Releases up to 0.3 report none. */
   readonly notices?: readonly Notice[] | undefined;
+  /** The plans that wait in its mailbox. Releases up to 0.6 have none. */
+  readonly plans?: readonly WaitingPlan[] | undefined;
 }
 
 export interface ReplicaFork {
@@ -204,6 +206,11 @@ const SCHEMA = z.object({
     .optional()
     .catch(undefined),
   notices: z.array(notice).max(200).optional().catch(undefined),
+  plans: z
+    .array(z.object({ id: hash, signed: z.array(hash).max(512), expiresAtMs: number.max(8.64e15).optional() }))
+    .max(4_096)
+    .optional()
+    .catch(undefined),
 });
 
 /** Releases up to 0.5 do not report their setting, and never fetch a pruned block again. */
@@ -255,6 +262,7 @@ export async function replicaState(client: Client, replica: number, signal?: Abo
     oldClients: status.oldClients,
     limits: status.limits,
     notices: status.notices,
+    plans: status.plans,
   };
 }
 

@@ -1,8 +1,12 @@
 /** `cluster apply` checks a fully signed plan, submits its steps, and waits for each new epoch. */
-import type { AppClient, Epochs } from "@narses/client";
+import { dirname } from "node:path";
+import { toHex, type ClusterConfig, type SigningKey } from "@narses/core";
+import { Epochs, type AppClient } from "@narses/client";
 import { withReaderKey } from "@narses/client/internal";
 import { writeClusterFile } from "@narses/host/internal";
-import { applyPlan, isResumable, readMerged } from "@narses/admin/internal";
+import { applyPlan, isResumable, readMerged, type Plan } from "@narses/admin/internal";
+import { peekAtHome, publicKeyIn, readCluster } from "../locations.ts";
+import { replicaKeyIn } from "../read-access.ts";
 import { clusterPath, type ClientFlags } from "../options.ts";
 import type { CommandContext } from "../context.ts";
 import { currentEpochs } from "./current-epochs.ts";
@@ -32,6 +36,25 @@ function updateClusterFile(path: string, { file, current }: Epochs, output: Comm
   return true;
 }
 
+/** Returns true if the file lies in the home of a replica that the plan has removed. With the link, that could not start. */
+function isOfLeaver(path: string, [{ next }]: Plan, epochs: Epochs): boolean {
+  const keyIn = (cluster: ClusterConfig | undefined, id: number): string | undefined =>
+    cluster?.replicas[id]?.publicKey;
+  const { replica, key } = peekAtHome(dirname(path));
+  if (replica === null) return false;
+  const planned = keyIn(epochs.of(next.epoch - 1)?.cluster, replica);
+  return planned !== undefined && planned !== keyIn(epochs.current.cluster, replica) && planned === publicKeyIn(key);
+}
+
+/** The admin.key in a party's home need not have a party, so the home's replica reads if it stays. */
+async function ownReaderFor(plan: Plan, flags: ClientFlags): Promise<SigningKey | undefined> {
+  const { next } = plan.at(-1) ?? plan[0];
+  const known = await readCluster(flags).then((file) => new Epochs(file).current.cluster);
+  if (![known, next].some(({ parameters }) => parameters.admitsByParty === true)) return undefined;
+  const key = (await replicaKeyIn(flags))?.key;
+  return key && next.replicas.some(({ publicKey }) => publicKey === toHex(key.publicKey)) ? key : undefined;
+}
+
 export interface ApplyFlags extends ClientFlags {
   readonly wait: boolean;
   readonly home?: string;
@@ -48,13 +71,16 @@ export async function apply(
   const plan = await readMerged(file, copies);
   const known = isResumable(plan) && { cluster: (await currentEpochs(flags, signal)).file };
   const { key: _clientKey, ...ofHome } = flags;
-  const key = flags.home === undefined ? undefined : withReaderKey(await loadClientKey(flags), await keyOf(ofHome));
+  const reader = flags.home === undefined ? await ownReaderFor(plan, flags) : await keyOf(ofHome);
+  const key = reader && withReaderKey(await loadClientKey(flags), reader);
   const connection = await openWithKey(flags, { signal, note: output.note, ...known }, key);
   const client = connection.client as AppClient;
   try {
     let clusterFileUpdated = false;
     const update = (): void => {
-      clusterFileUpdated = updateClusterFile(clusterPath(flags), client.epochs, output);
+      const path = clusterPath(flags);
+      if (!isOfLeaver(path, plan, client.epochs)) clusterFileUpdated = updateClusterFile(path, client.epochs, output);
+      else output.note(`${path} stays as it is, because its replica needs it to hand its blocks over`);
     };
     const options = adminOptions(context, flags);
     const { outcome, message, ...value } = await applyPlan(client, plan, {

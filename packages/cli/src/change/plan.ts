@@ -10,12 +10,15 @@ import {
   differenceText,
   expiryText,
   GOAL_FIELDS,
+  idOf,
   noticeLines,
   openSteps,
   PLAN_EXPIRY,
   planChange,
   quorumText,
   readJsonFile,
+  reportsOf,
+  waitingPlansIn,
   writePlan,
   type Goal,
 } from "@narses/admin/internal";
@@ -27,7 +30,7 @@ import { appOf, type AppFlags, type Product } from "../product.ts";
 import { currentEpochs } from "./current-epochs.ts";
 import { pair, settingsOf } from "../parameter-settings.ts";
 import { adminOptions, replicaIn, withClient } from "../administration.ts";
-import { warnedText, withOwnWarnings } from "./warnings.ts";
+import { rivalLines, warnedText, withOwnWarnings } from "./warnings.ts";
 
 export interface PlanningFlags extends Omit<Goal, "admins" | "app">, ClientFlags, AppFlags {
   readonly member?: readonly string[];
@@ -124,9 +127,14 @@ export async function plan(
   const opening = { ...EVERY_REPLICA, cluster: epochs.file, signal };
   const planned = await withClient(flags, opening, async (client) => {
     const { warnings = [], ...made } = await planFor(context, client, goal, flags);
-    return { ...made, warnings: await withOwnWarnings(warnings, openSteps(made.plan, epochs), product, client) };
+    const rivals = waitingPlansIn(await reportsOf(client, signal), cluster).map(({ id }) => id);
+    return {
+      ...made,
+      rivals,
+      warnings: await withOwnWarnings(warnings, openSteps(made.plan, epochs), product, client),
+    };
   });
-  const { plan: steps, quorum, notices, warnings, kept, upToDate } = planned;
+  const { plan: steps, quorum, notices, warnings, kept, upToDate, rivals } = planned;
   const keptLines = (kept ?? []).map((difference) => `note: ${differenceText(difference)}`);
   if (upToDate === true) {
     const nothing = "nothing to do: the cluster has all that it can adopt, so no plan was written";
@@ -137,12 +145,16 @@ export async function plan(
   const open = openSteps(steps, epochs);
   writePlan(file, steps);
   const rights = bringsReplica(cluster, next) ? noticeLines(notices, next) : [];
+  const signer = cluster.admins === undefined ? "--home HOME" : "--key FILE";
   const nextStep =
-    `${file}: send it to everyone who must approve it; each of them runs: ${name} cluster sign ${file} --home HOME\n` +
+    `${file}: sign it and post it for the other approvers: ${name} cluster approve ${file} ${signer}\n` +
+    `Or send it to them, and each runs: ${name} cluster sign ${file} ${signer}\n` +
     `Then apply it with the copies that come back: ${name} cluster apply ${file} COPY…`;
   output.result(
     {
       file,
+      id: idOf(steps),
+      ...(rivals.length > 0 && { rivals }),
       ...approvalsOfSteps(open),
       votes: quorum,
       next,
@@ -152,7 +164,9 @@ export async function plan(
       ...(warnings.length > 0 && { warnings }),
       ...(kept !== undefined && { upToDate, kept }),
     },
-    [warnedText(open, warnings), ...keptLines, quorumText(quorum), ...rights, nextStep].join("\n"),
+    [warnedText(open, warnings), ...keptLines, quorumText(quorum), ...rights, ...rivalLines(rivals), nextStep].join(
+      "\n",
+    ),
   );
   return undefined;
 }

@@ -99,6 +99,22 @@ async function warningsFor(
   }
 }
 
+/** Returns what a signer must read. If a replica joins, it first notes the rights within the application. */
+export async function reviewText(
+  { output, signal }: CommandContext,
+  epochs: Epochs,
+  open: readonly OpenStep[],
+  flags: SignFlags,
+  product: Product,
+): Promise<{ readonly text: string; readonly warnings: readonly string[] }> {
+  const goal = open.at(-1)?.next ?? epochs.current.cluster;
+  if (bringsReplica(epochs.current.cluster, goal))
+    for (const line of noticeLines(await noticesFor(epochs, flags, product, signal), goal)) output.note(line);
+  const warnings = await warningsFor(open, product, () => tryToConnect(epochs, flags, signal));
+  signal.throwIfAborted();
+  return { text: warnedText(open, warnings), warnings };
+}
+
 function report(
   { output }: CommandContext,
   file: string,
@@ -125,15 +141,10 @@ export async function sign(
   const epochs = await review(context, steps, flags);
   const open = openSteps(steps, epochs);
   const goal = (steps.at(-1) ?? steps[0]).next;
-  if (bringsReplica(epochs.current.cluster, goal)) {
-    const notices = await noticesFor(epochs, flags, product, context.signal);
-    for (const line of noticeLines(notices, goal)) context.output.note(line);
-  }
-  const warnings = await warningsFor(open, product, () => tryToConnect(epochs, flags, context.signal));
-  context.signal.throwIfAborted();
+  const { text, warnings } = await reviewText(context, epochs, open, flags, product);
   if (flags.dryRun === true) {
     const value = { file, ...approvalsOfSteps(open), next: goal, ...(warnings.length > 0 && { warnings }) };
-    context.output.result(value, `${warnedText(open, warnings)}\nnothing was signed`);
+    context.output.result(value, `${text}\nnothing was signed`);
     return undefined;
   }
   const signed = await signPlan(epochs.file, steps, { key: await keyOf(flags) });

@@ -22,3 +22,8 @@ export function warnedText(steps: readonly OpenStep[], warnings: readonly string
   const further = warnings.filter((warning) => !shown.includes(warning));
   return [stepsText(steps), ...further.map((warning) => `warning: ${warning}`)].join("\n");
 }
+
+export const rivalLines = (rivals: readonly string[]): readonly string[] =>
+  rivals.map(
+    (id) => `note: plan ${id} waits too. Only one plan can begin the next epoch, and the others are then void`,
+  );

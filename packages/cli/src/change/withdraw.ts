@@ -1,13 +1,16 @@
 /** `cluster withdraw`: a signer takes its signature back, and the cluster records that. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { Epochs } from "@narses/client";
 import type { ClusterConfig, SigningKey } from "@narses/core";
 import { clientsChoiceOf } from "@narses/core/internal";
 import { loadHomeFiles } from "@narses/host";
-import { readPlan, withdrawSignature } from "@narses/admin/internal";
+import { fetchPlan, withdrawSignature } from "@narses/admin/internal";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import { argument, type Args, type CommandContext } from "../context.ts";
 import { adminOptions, withClient } from "../administration.ts";
+import { planOrId } from "./plan-or-id.ts";
 
 export interface WithdrawFlags extends ClientFlags {
   readonly home?: string;
@@ -35,14 +38,18 @@ export async function withdraw(
 ): Promise<undefined> {
   const { output, signal } = context;
   const file = argument(args, 0);
-  const steps = await readPlan(file);
+  const wanted = await planOrId(file);
   const cluster = await clusterOf(flags);
+  const options = { ...adminOptions(context, flags), key };
+  const steps = typeof wanted === "string" ? await fetchPlan(cluster, wanted, options) : wanted;
   // `--key` names the signer here. An open cluster takes the withdrawal from any client key.
   const { key: _signer, clientKey, ...rest } = flags;
   const isOpen = clientsChoiceOf(new Epochs(cluster).current.cluster) === "open";
   const opening = { cluster, signal, note: output.note, throwawayKey: isOpen && clientKey === undefined };
-  const submitter = { ...rest, ...(clientKey !== undefined && { key: clientKey }) };
-  const options = { ...adminOptions(context, flags), key };
+  // A party's home has its client key too.
+  const own = flags.dir === undefined && flags.home !== undefined ? join(flags.home, "admin.key") : undefined;
+  const path = clientKey ?? (own !== undefined && !existsSync("admin.key") && existsSync(own) ? own : undefined);
+  const submitter = { ...rest, ...(path !== undefined && { key: path }) };
   const result = await withClient(submitter, opening, (client) => withdrawSignature(client, steps, options));
   const outlook = outlookText(file, result.remaining.length, result.needed);
   output.result(result, `the signature is withdrawn in block ${result.block}\n${outlook}`);

@@ -1,5 +1,6 @@
 /** `archive` keeps the whole block history, so that the replicas can prune theirs. */
-import type { Command } from "commander";
+import { Option, type Command } from "commander";
+import type { RestoreFlags } from "../archive/restore.ts";
 import type { ArchiveFlags } from "../archive/run.ts";
 import { addClusterOptions, examples, integerOption } from "../options.ts";
 import type { Product } from "../product.ts";
@@ -16,15 +17,25 @@ export function registerArchive(program: Command, runner: Runner, { name, direct
       "--from <BLOCK>",
       "first block of a new archive, if the earlier blocks have been pruned (default: genesis)",
       integerOption(2, 2 ** 48 - 1),
-    );
+    )
+    .addOption(
+      new Option(
+        "--restore",
+        "give the running replicas the blocks that they lack, from ARCHIVE or from the home of a stopped replica",
+      ).conflicts(["follow", "from"]),
+    )
+    .option("--home <DIR>", "with --restore: home of the replica whose key signs (default: DIR, or the stopped home)");
   runner.run(
     examples(addClusterOptions(command, { signs: true }), [
       `${name} archive ./history --dir ${directory}`,
       `${name} archive ./history --cluster cluster.json --follow`,
       `${name} verify chain --archive ./history --cluster cluster.json`,
+      `${name} archive ./history --restore --home acme`,
     ]),
-    async (context, args, flags: ArchiveFlags) =>
-      (await import("../archive/run.ts")).archive(context, argument(args, 0), flags),
-    { isServer: true },
+    async (context, args, flags: ArchiveFlags & RestoreFlags & { readonly restore?: boolean }) =>
+      flags.restore === true
+        ? (await import("../archive/restore.ts")).restore(context, argument(args, 0), flags)
+        : (await import("../archive/run.ts")).archive(context, argument(args, 0), flags),
+    { isServer: true, homes: ({ restore }, [source]) => (restore === true ? [source] : []) },
   );
 }

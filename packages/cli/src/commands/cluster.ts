@@ -6,6 +6,7 @@ import { CLIENTS_CHOICES } from "@narses/core/internal";
 import { writeSynced } from "@narses/storage";
 import { addAbandonCommands } from "./abandon.ts";
 import type { ApplyFlags } from "../change/apply.ts";
+import type { ApproveFlags } from "../change/approve.ts";
 import { epochsToDisplay } from "../change/current-epochs.ts";
 import type { PlanningFlags } from "../change/plan.ts";
 import type { SignFlags } from "../change/sign.ts";
@@ -113,9 +114,32 @@ function addMergeCommand(cluster: Command, runner: Runner, product: Product): vo
   );
 }
 
+function addApproveCommand(cluster: Command, runner: Runner, product: Product): void {
+  const command = cluster
+    .command("approve <FILE|ID>")
+    .description("review and sign a plan, and post it for the other approvers; the last approval applies it");
+  addClusterOptions(command, { signs: false })
+    .option("--home <DIR>", "home of the replica whose key signs")
+    .option("--key <FILE>", "key of the administrator who signs")
+    .option("--passphrase-file <FILE>", "file with the passphrase of the keys, if they are encrypted")
+    .option(
+      "--client-key <FILE>",
+      "client key that orders the complete plan (default: admin.key in DIR or in the home)",
+    )
+    .option("--dry-run", "show what the plan does without signing it")
+    .option("--without <N>", "skip the checks for the current replica N, and count it as down; may be repeated", list);
+  examples(command, [
+    `${product.name} cluster approve change.json --home acme`,
+    `${product.name} cluster approve ID --home birch`,
+  ]);
+  runner.run(command, async (context, args, flags: ApproveFlags) =>
+    (await import("../change/approve.ts")).approve(context, argument(args, 0), flags, product),
+  );
+}
+
 function addWithdrawCommand(cluster: Command, runner: Runner, { name }: Product): void {
   const command = cluster
-    .command("withdraw <FILE>")
+    .command("withdraw <FILE|ID>")
     .description("withdraw your signature from a plan that has not been applied yet");
   addClusterOptions(command, { signs: false })
     .option("--home <DIR>", "home of the replica whose signature is withdrawn")
@@ -213,6 +237,7 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
     async (context, args, flags: PlanningFlags) =>
       (await import("../change/plan.ts")).plan(context, argument(args, 0), flags, product),
   );
+  addApproveCommand(cluster, runner, product);
   const signing = addClusterOptions(
     cluster.command("sign <FILE>").description("sign a reconfiguration plan; use --dry-run to review it first"),
     { signs: true },

@@ -14,8 +14,10 @@ import {
   noticesOf,
   obstacleOf,
   oldClientsIn,
+  replicasWithOtherPlans,
   silencingWarnings,
   visible,
+  waitingPlansIn,
   type Difference,
   type ReplicaReport,
   type ReplicaState,
@@ -32,6 +34,7 @@ import type { Runner, CommandContext } from "../context.ts";
 import { approvalBeside, approvalText } from "../snapshot/approval.ts";
 import { originText } from "../snapshot/format.ts";
 import { shortHash, table } from "../table.ts";
+import { quoted } from "../cluster/quoted.ts";
 import { verdictOf } from "../cluster/verdict.ts";
 
 interface Reports {
@@ -130,8 +133,6 @@ function accessWarning({ clients, reads }: ClusterConfig, { name }: Product): st
   return `${problem}. To restrict reading too: ${name} cluster plan FILE --reads listed`;
 }
 
-const quoted = (path: string): string => (/^[\w./:@-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`);
-
 /** Returns the command that upgrades the cluster which these flags name. */
 function upgradeCommand({ dir, cluster, key, passphraseFile }: ClientFlags, { name }: Product): string {
   const paths = Object.entries({ dir, cluster, key, "passphrase-file": passphraseFile });
@@ -183,7 +184,14 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const oldClients = oldClientsIn(reports, cluster);
   const limits = limitsIn(reports, cluster);
   const used = limits.length === 0 ? "" : `\n${limitsText(limits)}`;
+  const plans = waitingPlansIn(reports, cluster);
+  const alone = replicasWithOtherPlans(reports, plans);
   const warned = [
+    ...(alone.length === 0
+      ? []
+      : [
+          `too few replicas confirm a plan that replica ${alone.join(", ")} reports; its proposer should approve it again`,
+        ]),
     ...silencingWarnings(reports, epochs.current),
     ...scarce,
     ...limitWarnings(limits),
@@ -196,6 +204,11 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const noticed = notices
     .filter(({ kind, parties = 1 }) => kind !== "power" || parties <= f)
     .map((notice) => `\n${context.output.style("yellow", notice.kind)}: ${visible(notice.text)}`);
+  if (plans.length > 0) {
+    const { planLines } = await import("../cluster/waiting-plans.ts");
+    for (const line of planLines(plans, cluster, flags, product))
+      noticed.push(`\n${context.output.style("yellow", "pending")}: ${line}`);
+  }
   const differences = differencesOf(historyOf(epochs), product.newClusters);
   const upgrade = differences.some(({ kind }) => kind === "missing") ? upgradeCommand(flags, product) : undefined;
   const human = `cluster ${cluster.name}: n = ${n}, ${tolerance}${reads}${history}\n\n${table(
@@ -216,6 +229,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       ...(oldClients.length > 0 && { oldClients }),
       ...(limits.length > 0 && { limits }),
       ...(notices.length > 0 && { notices }),
+      ...(plans.length > 0 && { plans }),
       ...(differences.length > 0 && { differences }),
       ...(upgrade !== undefined && { upgrade }),
       ...(origin !== undefined && { restoredFrom: origin, approval: approvalBeside(clusterPath(flags)) }),

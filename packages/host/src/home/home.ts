@@ -245,7 +245,8 @@ export const isMember = ({ epochs, self, signingKey }: ReplicaHome): boolean =>
 function retired(code: "CONFIG_INVALID" | "KEY_INVALID", home: string, replica: number): NarsesError {
   const advice =
     "its key can never be used again. Keep any client key in this home, such as admin.key, because it keeps its " +
-    "rights. To let this machine join again, create a new home with `member new` or `cluster member`";
+    "rights. To let this machine join again, create a new home with `member new` or `cluster member`. If the members " +
+    `lack blocks that this home has, run: archive ${home} --restore`;
   return new NarsesError(
     code,
     `${home} was the home of replica ${replica}, which has been removed from the cluster; ${advice}`,

@@ -21,8 +21,12 @@ import {
   type InstanceEvents,
   type RunningCore,
 } from "@narses/runtime";
-import { guardDeterminism, type GuardOptions } from "@narses/execution";
+import { guardDeterminism, nextEpochOf, type GuardOptions } from "@narses/execution";
+import { hasWithdrawn } from "@narses/execution/internal";
 import { Guests } from "../reconfiguration/guests.ts";
+import { planFilesIn } from "../reconfiguration/mailbox-files.ts";
+import { Mailbox } from "../reconfiguration/mailbox.ts";
+import { createPlansCall } from "../reconfiguration/plans-call.ts";
 import type { Network } from "./shared-transport.ts";
 import { createReadiness } from "../reconfiguration/readiness.ts";
 import { createUpgradeDryRuns } from "../reconfiguration/upgrade-dry-run.ts";
@@ -96,8 +100,17 @@ export async function startInstance(
     const guests = new Guests(clock);
     const onPreflight = (next: ClusterConfig): void => guests.invite(next);
     const ready = createReadiness({ self, epochs, app, clock, signal, state, tunnels: home.tunnels, onPreflight });
+    const mailbox = new Mailbox({
+      epochs,
+      files: planFilesIn(home.dataDirectory, logger),
+      wallMs: () => clock.wallMs(),
+      isEnding: () => nextEpochOf(state, { cluster }) !== undefined,
+      hasWithdrawn: (key, change) => hasWithdrawn(state, key, change),
+    });
+    const plans = createPlansCall(mailbox, clusterId, cluster.replicas[self]?.networkKey ?? "");
     const core = await runReplica({
-      calls: { ready, rehearse: (params) => dryRuns.answer(params) },
+      calls: { ready, rehearse: (params) => dryRuns.answer(params), plans },
+      plans: () => mailbox.waiting(),
       onExecuted: (block) => dryRuns.executed(block),
       onEpochEnd,
       guests,

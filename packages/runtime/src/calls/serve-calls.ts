@@ -32,6 +32,8 @@ const PUBLIC_CALLS: ReadonlySet<string> = new Set([
   EPOCHS_CALL,
   // A leaving replica proves its retired key in this call. It learns only the numbers of blocks.
   HAND_OVER_CALL,
+  // An approver proves its key in this call. It may be the key of a joining replica, which is no reader yet.
+  "plans",
 ]);
 
 /** An administrator needs these calls to apply a plan, and may make them whatever the application says. */

@@ -158,8 +158,8 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
   },
   {
     name: "narses_decisions_pending",
-    help: "Decisions in the application that are open or take effect later, such as a ledger's approvals.",
-    read: (s) => s.notices?.filter(({ kind }) => kind === "pending").length ?? 0,
+    help: "Plans that wait for approvals, and decisions in the application that are open or take effect later.",
+    read: (s) => (s.plans?.length ?? 0) + (s.notices?.filter(({ kind }) => kind === "pending").length ?? 0),
   },
   {
     name: "narses_limit_used_ratio",
@@ -287,7 +287,7 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
   },
   {
     name: "narses_share_wait_seconds",
-    help: "How long a client's oldest bundle has waited for its share, for the clients that have waited longest.",
+    help: "How long a client's oldest bundle has waited for its share, for the clients that have waited longest. A party has the label 'party NAME'.",
     labels: ["client"],
     read: (s) => (s.shares?.payers ?? []).map(({ client, oldestMs }) => [{ client }, oldestMs / 1_000]),
   },

@@ -17,6 +17,7 @@ import {
   type SeqNum,
   type StateStore,
 } from "@narses/core";
+import type { WaitingPlan } from "../base/waiting-plan.ts";
 import type { PeerState } from "@narses/network";
 import type { Executor } from "@narses/execution";
 import { keyHoldersIn } from "@narses/execution/internal";
@@ -176,6 +177,8 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly slow?: readonly SlowPart[];
   /** The last failed timer, and the state machine's `notices`. Absent without either, and while execution is halted. */
   readonly notices?: readonly Notice[];
+  /** The plans that wait in this replica's mailbox. Absent if there are none. */
+  readonly plans?: readonly WaitingPlan[];
   /** How much the cluster has used of each limit that it can reach with age. Releases up to 0.6 omit this field. */
   readonly limits?: readonly NonNullable<Notice["limit"]>[];
   /** The signers for which the state holds the most idempotency keys, at most eight. Absent if it counts none. */
@@ -216,6 +219,7 @@ export interface StatusSources {
   readonly blocks: Pick<BlockStore, "gaps" | "head" | "pruned">;
   readonly state: Pick<StateStore, "durableSeq" | "get">;
   readonly notices: () => readonly Notice[] | undefined;
+  readonly plans?: (() => readonly WaitingPlan[]) | undefined;
   readonly limits: LimitMeter;
   readonly slow: () => readonly SlowPart[];
   readonly diskSpace: Pick<DiskSpace, "status">;
@@ -275,6 +279,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
   const listener = { replica: self, engine: { name: engine.name, ...engineStatus }, uptimeMs };
   const aheadMs = timeAheadMs(header, sources.wallMs(), cluster.parameters);
   const notices = execution.halted === undefined ? sources.notices() : undefined;
+  const plans = (execution.halted === undefined && sources.plans?.()) || [];
   const idempotencyKeys = execution.halted === undefined ? keyHoldersOrNone(state) : [];
   const slow = sources.slow();
   const fork = sources.forks?.fork;
@@ -321,6 +326,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     ...(aheadMs !== undefined && { timeAheadMs: aheadMs }),
     ...(slow.length > 0 && { slow }),
     ...(notices !== undefined && { notices }),
+    ...(plans.length > 0 && { plans }),
     limits: sources.limits(header.seq, notices),
     ...(idempotencyKeys.length > 0 && { idempotencyKeys }),
     clients: connections.size,

@@ -7,7 +7,6 @@ import { PROOF_REQUIRED, type Membership } from "@narses/client";
 import { decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
 import * as z from "zod";
 import {
-  CALL_PARAMS_BYTES_MAX,
   CALL_RESULT_BYTES_MAX,
   HAND_OVER_LOG_MS,
   HAND_OVER_POLL_MS,
@@ -167,8 +166,7 @@ class BlockHandOver {
   async #deliver(member: Member, requests: readonly BlockRequest[]): Promise<void> {
     const { offer, timers } = this.#options;
     timers.clear(member.timer);
-    const callBytes = Math.min(CALL_PARAMS_BYTES_MAX, this.#membership.cluster.parameters.bundleBytesMax);
-    for (const parts of await offer.pack(requests, callBytes)) this.#call(member, { parts });
+    for (const parts of await offer.pack(requests, this.#membership.cluster.parameters)) this.#call(member, { parts });
     member.awaited = this.#calls;
   }
 

@@ -61,10 +61,17 @@ export interface BackfillOptions {
   readonly logger: Logger;
 }
 
+export interface Refused {
+  readonly count: number;
+  readonly problem: string;
+}
+
 export interface Backfill {
   message(from: ReplicaId, part: BlockPart): void;
   /** Takes the parts that a leaving replica has sent, and returns what it should send next. */
   exchange(leaver: string, parts: readonly BlockPart[]): readonly BlockRequest[];
+  /** Returns the wrong blocks of a donor, so that a command can tell its user. */
+  refusedFrom(donor: DonorName): Refused | undefined;
   peer(replica: ReplicaId, connected: boolean): void;
   tick(): void;
   /** Returns whether work is under way that ticks pace. */
@@ -91,6 +98,7 @@ class GapFiller implements Backfill {
   /** The disk operation in progress: reading the block above the range, or writing fetched blocks. */
   #work: Promise<void> | undefined;
   readonly #time: TimeShare;
+  readonly #refused = new Map<DonorName, Refused>();
   #isLogged = false;
 
   constructor(options: BackfillOptions) {
@@ -134,6 +142,10 @@ class GapFiller implements Backfill {
 
   exchange(leaver: string, parts: readonly BlockPart[]): readonly BlockRequest[] {
     return this.#donors.exchange(leaver, parts);
+  }
+
+  refusedFrom(donor: DonorName): Refused | undefined {
+    return this.#refused.get(donor);
   }
 
   needsTicks(): boolean {
@@ -230,6 +242,7 @@ class GapFiller implements Backfill {
     const code = "STATE_INVALID";
     count(counters.rejected, code);
     this.#donors.sentWrongBytes(from);
+    this.#refused.set(from, { count: (this.#refused.get(from)?.count ?? 0) + 1, problem });
     logger.warn({ from, code }, `replica ${from} sent a wrong block and is not asked for a while: ${problem}`);
   }
 

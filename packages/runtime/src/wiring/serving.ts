@@ -96,6 +96,7 @@ function observerOf(lower: Ordering & Executing, assembly: Assembly): Serving["o
     peerStates: () => transport.peers?.() ?? [],
     logBytes: () => log.usage?.().bytes,
     integrity: lower.parts.integrity,
+    plans: lower.parts.plans,
     lastSnapshot: () => lower.reads.snapshots.last,
   });
 }

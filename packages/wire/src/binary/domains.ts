@@ -20,6 +20,7 @@ export const DOMAIN: {
   readonly member: Uint8Array;
   readonly handOver: Uint8Array;
   readonly live: Uint8Array;
+  readonly plans: Uint8Array;
 } = {
   /** A cluster id is the hash of tag ‖ canonical JSON of the cluster configuration. */
   cluster: domain("cluster"),
@@ -48,4 +49,6 @@ export const DOMAIN: {
   handOver: domain("hand-over"),
   /** A page asks a gateway for live answers by signing tag ‖ cluster id ‖ hash of the time and the questions. */
   live: domain("live"),
+  /** An approver reaches a mailbox by signing tag ‖ cluster id ‖ the network key of that replica. */
+  plans: domain("plans"),
 };
