@@ -1,7 +1,9 @@
-/** Runs the commands in the units and the Compose file as plain processes, for the gateway of every program. */
+/** Runs the commands in the units and the Compose file as plain processes, for the jobs of every program. */
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { readArchive } from "narses/admin";
+import { withConnection } from "narses/cli";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -25,7 +27,7 @@ const PROGRAMS = [
 ];
 
 describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "promtool"))("deploy", () => {
-  test.each(PROGRAMS)("the gateway and the snapshot of $name run", async ({ name, init = "", app = "", options }) => {
+  test.each(PROGRAMS)("the jobs of $name run", async ({ name, init = "", app = "", options }) => {
     const cwd = temporaryDirectory();
     const folder = name === "narses" ? "packages/narses" : name.replace("narses-", "apps/");
     const script = fileURLToPath(new URL(`../../${folder}/bin/${name}.js`, import.meta.url));
@@ -38,6 +40,7 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "promtool"))("de
     writeFileSync(join(cwd, "t"), `writer ${"a".repeat(48)}\n`, { mode: 0o600 });
     for (const platform of ["systemd", "compose"]) {
       const jobs = ["--gateway", `${clients} ${options}`, "--snapshot", `'${platform} saved' --key c/admin.key`];
+      jobs.push("--archive", `'${platform} history' --key c/admin.key --every 1`);
       const line = `deploy ${platform} ${platform} --dir c --admin-port ${probes - 100} --json${app}`;
       const { commands } = JSON.parse(await program(line, ...jobs)) as { commands: string[] };
       for (const command of commands)
@@ -46,10 +49,23 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "promtool"))("de
     }
     const saved = (platform: string) =>
       readdirSync(join(cwd, `${platform} saved`)).filter((file) => file.endsWith(".snapshot"));
+    /** Checks that the job logs its key, and stores a block that is made after its start. */
+    const expectArchiving = async (platform: string, job: Child) => {
+      const directory = join(cwd, `${platform} history`);
+      await eventually(() => expect(job.stderr).toContain("keepBlocks"));
+      expect(job.stderr).toContain(JSON.parse(readFileSync(join(directory, "archive.key"), "utf8")).publicKey);
+      await withConnection({ dir: join(cwd, "c"), timeout: 120 }, {}, async ({ client, cluster }) => {
+        const { head } = (await client.call(0, "status")) as { head: { seq: number } };
+        // No program knows this operation, but its refusal takes a block too.
+        await client.submit({ type: "unknown" }).catch(() => undefined);
+        await eventually(async () => expect((await readArchive(directory, cluster)).last).toBeGreaterThan(head.seq));
+      });
+      await job.kill("SIGTERM");
+    };
 
     const units = readdirSync(join(cwd, "systemd")).filter((file) => file.startsWith("bank-"));
     const verified = await new Child("systemd-analyze", ["verify", ...units], { cwd: join(cwd, "systemd") }).ended();
-    expect([units.length, verified.status, verified.stderr.match(/bank-.*/g)]).toEqual([4, 0, null]);
+    expect([units.length, verified.status, verified.stderr.match(/bank-.*/g)]).toEqual([5, 0, null]);
     const startUnit = (unit: string) => {
       const [, line] = /^ExecStart=(.*)$/m.exec(readFileSync(join(cwd, `systemd/bank-${unit}.service`), "utf8")) ?? [];
       return new Child("sh", ["-c", `exec ${line}`], { cwd: "/" }).logOnFailure();
@@ -63,6 +79,7 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "promtool"))("de
     expect(await scrape(1)).toContain('narses_gateway_replica_reachable{replica="0"} 1');
     expect([await startUnit("snapshot").exited, saved("systemd").length]).toEqual([0, 1]);
     expect(await scrape(0)).toMatch(/^narses_snapshot_saved_timestamp_seconds [1-9]/m);
+    await expectArchiving("systemd", startUnit("archive"));
     for (const server of servers) await server.kill("SIGTERM");
 
     const config = await run("docker-compose", ["--file", "compose/compose.yaml", "config", "--format", "json"], {
@@ -94,6 +111,7 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "promtool"))("de
       await eventually(() => run("pgrep", ["--parent", String(pid), "sleep"]));
       expect(saved("compose")).toHaveLength(1);
     }
+    await expectArchiving("compose", startService("archive").child);
     await replica.child.kill();
     await eventually(async () => expect(await gateway.health()).toBe(1));
   });

@@ -1,4 +1,4 @@
-/** `deploy` for a party that runs only a part of a cluster, with gateways and snapshots, and with bad input. */
+/** `deploy` for a party that runs only a part of a cluster, with its jobs, and with bad input. */
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -63,6 +63,26 @@ test("each job gets only its own secrets, and a private network publishes the ga
   expect(unit("0")).toMatch(/^RestartPreventExitStatus=2$[^]*^RestartForceExitStatus=SIGHUP/m);
 });
 
+test("the archive follows the cluster with only its own files, and no other job sees its key", async () => {
+  const jobs = "--dir seven --archive [history --key web.key --every 60] --snapshot [saved --key alice.key]";
+  expect(await deploy(`compose kept ${jobs}`)).toMatchObject({
+    archiveLog: expect.stringMatching(/logs bank-archive$/),
+  });
+  const service = serviceIn("kept", "archive");
+  const mounts = service.match(/(?<=source: ")[^"]+/g)?.map((path) => basename(path));
+  expect(mounts).toEqual(["history", "web.key", "cluster.json"]);
+  expect(JSON.parse(/command: (.*)/.exec(service)?.[1] ?? "").join(" ")).toBe(
+    "narses archive /state --key /secret/key --every 60 --cluster /secret/cluster.json --follow",
+  );
+  const { commands } = await deploy(`systemd kept-units ${jobs}`);
+  expect(commands).toContainEqual(expect.stringMatching(/enable --now .* bank-archive.service/));
+  const unit = read("kept-units/bank-archive.service");
+  expect(unit).toMatch(/^Restart=on-failure$/m);
+  const hidden = unit.match(/(?<=^InaccessiblePaths=")[^"]+/gm)?.map((path) => basename(path));
+  expect([...new Set(hidden)]).toEqual(["admin.key", "replica.key", "alice.key"]);
+  expect(read("kept-units/bank-snapshot.service")).toMatch(/^InaccessiblePaths=.*history\/archive.key"$/m);
+});
+
 test("a machine may run only a gateway, and its edited unit is overwritten only with --force", async () => {
   const line = "systemd alone --dir edge --gateway [7070 --forward-only]";
   await deploy(line);
@@ -103,6 +123,11 @@ test.each([
   ["listed --snapshot [saved --key web.key]", /--admit [0-9a-f]{64}/],
   ["two --snapshot [saved --cluster listed/cluster.json]", /another cluster/],
   ["two --snapshot .", /snapshot .*replica 0/],
+  ["listed --archive history", /--key/],
+  ["two --archive two/replica-0/history", /archive .*replica 0/],
+  ["two --archive saved --snapshot saved/daily", /snapshot uses .*daily/],
+  ["two --archive [history --restore]", /(option|leave out) --restore|'--restore </],
+  ["two --archive [history --home two/replica-0]", /(option|leave out) --home/],
 ])("deploy refuses --dir %s, and writes nothing", async (flags, reason) => {
   await site.expectOutput(`deploy compose refused --app narses:log --dir ${flags}`, 2, reason);
   expect(existsSync("refused")).toBe(false);

@@ -10,7 +10,9 @@ import { Site } from "./site.ts";
 const site = new Site();
 const read = (file: string): string => readFileSync(site.path(file), "utf8");
 const deploy = async (line: string): Promise<readonly string[]> => {
-  const { text } = await site.run(`deploy ${line} --dir @bank --app narses:log --snapshot backups --json`);
+  const { text } = await site.run(
+    `deploy ${line} --dir @bank --app narses:log --snapshot backups --archive history --json`,
+  );
   return (JSON.parse(text.slice(text.indexOf("{"))) as { commands: readonly string[] }).commands;
 };
 
@@ -31,19 +33,23 @@ test("the links of an old cluster go into ConfigMaps of their own, and neither i
     expect(commands).toContainEqual(expect.stringContaining(`configmap bank-links-${index + 1} --from-file=${path} `));
   }
   expect(commands).toContainEqual(expect.stringContaining(`cluster.json=${site.path("pods/snapshot/cluster.json")}`));
-  for (const short of ["pods/chart/config/cluster.json", "pods/snapshot/cluster.json"]) {
+  for (const short of ["pods/chart/config/cluster.json", "pods/snapshot/cluster.json", "pods/archive/cluster.json"]) {
     expect(read(short)).not.toContain('"links"');
     writeFileSync(site.path("pods/links/cluster.json"), read(short));
     expect((await loadCluster(site.path("pods/links/cluster.json"))).links).toEqual(file.links);
   }
 });
 
-test("Compose mounts the link files beside the cluster file of its client and of a job", async () => {
+test("Compose mounts the link files beside the cluster file of its client and of each job", async () => {
   const { links: _links, ...founded } = await loadCluster(site.path("bank/cluster.json"));
   const { file } = await longChainOf([await loadHome(site.path("bank/replica-0"))], 1);
   writeFileSync(site.path("bank/cluster.json"), jsonText(founded));
   writeFileSync(site.path("bank/cluster.json.links.1"), jsonText(linkFilesOf(file, 0, Infinity)[0]));
   await deploy("compose @containers");
   const targets = read("containers/compose.yaml").match(/(?<=target: )\S+\.links\.1/g);
-  expect(targets).toEqual(["/secret/cluster.json.links.1", "/cluster/cluster.json.links.1"]);
+  expect(targets).toEqual([
+    "/secret/cluster.json.links.1",
+    "/secret/cluster.json.links.1",
+    "/cluster/cluster.json.links.1",
+  ]);
 });

@@ -20,9 +20,10 @@ ipv6: false
 resources: {}
 # The links of an old cluster do not fit into the chart. File number N of this list is in the ConfigMap NAME-links-N.
 linkFiles: []
-# These come from --gateway and --snapshot. Each has a Secret with its files, such as NAME-gateway-0.
+# These come from --gateway, --snapshot and --archive. Each has a Secret with its files, such as NAME-gateway-0.
 gateways: []
 snapshotJob: {}
+archiveJob: {}
 
 guard:
   # The guard carries out updates, and holds back drains while the whole cluster can spare no replica. Without it, you
@@ -45,6 +46,10 @@ snapshot:
   # The time is in UTC.
   schedule: "17 3 * * *"
   # Saving needs less than 300 MB, whatever the size of the state.
+  resources:
+    requests: { cpu: 100m, memory: 384Mi }
+
+archive:
   resources:
     requests: { cpu: 100m, memory: 384Mi }
 

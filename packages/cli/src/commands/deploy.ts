@@ -17,6 +17,7 @@ export function registerDeploy(program: Command, runner: Runner, product: Produc
     .command("deploy")
     .description("write the files that run replicas under systemd, Docker Compose or Kubernetes");
   const add = (platform: Platform, description: string): Command => {
+    const storage = platform === "kubernetes" ? "CLAIM" : "DIR";
     const command = group
       .command(`${platform} <OUT>`)
       .description(description)
@@ -38,9 +39,10 @@ export function registerDeploy(program: Command, runner: Runner, product: Produc
         repeated,
       )
       .option(
-        `--snapshot <'${platform === "kubernetes" ? "CLAIM" : "DIR"} OPTIONS'>`,
+        `--snapshot <'${storage} OPTIONS'>`,
         "save a snapshot there every day, with these options of `snapshot save`; it keeps 7 by default",
       )
+      .option(`--archive <'${storage} OPTIONS'>`, "keep every block there, with these options of `archive --follow`")
       .option("--force", "overwrite the files in OUT that differ, even if you have edited them");
     if (platform !== "systemd") {
       command.option(

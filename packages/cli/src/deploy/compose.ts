@@ -8,10 +8,12 @@ import { linkFilesBeside } from "@narses/host/internal";
 import { usage } from "../failure.ts";
 import {
   addressesOf,
+  backupJobsOf,
   CLUSTER_FILE,
   gatewayArgs,
   isInside,
   JOB_STATE,
+  jobsOf,
   pathsOf,
   settingsIn,
   shellWord,
@@ -26,7 +28,6 @@ import {
   directoryCommands,
   hasPrivilegedPort,
   isWildcard,
-  jobsOf,
   jobWarnings,
   ownerOf,
 } from "./layout.ts";
@@ -163,7 +164,7 @@ function gatewayOf(deployment: HostDeployment, gateway: GatewayJob): readonly st
 function requireSeparateMounts(deployment: HostDeployment): void {
   for (const job of jobsOf(deployment)) {
     const isShared = ({ home }: HomeFiles): boolean =>
-      isInside(job.directory, home) || (job === deployment.snapshot && isInside(home, job.directory));
+      isInside(job.directory, home) || (backupJobsOf(deployment).includes(job) && isInside(home, job.directory));
     const home = deployment.homes.find(isShared);
     if (home === undefined) continue;
     const problem = `${job.name} would share ${job.directory} with replica ${home.self}`;
@@ -216,7 +217,7 @@ function clientOf(deployment: HostDeployment): readonly string[] {
 }
 
 export function composeFiles(deployment: HostDeployment): Written {
-  const { name, out, homes, gateways, snapshot, product } = deployment;
+  const { name, out, homes, gateways, snapshot, archive, product } = deployment;
   checkPorts(usesHostNetwork(deployment) ? deployment : { ...deployment, homes: [] }, false);
   requireSeparateMounts(deployment);
   const lines = [
@@ -234,6 +235,7 @@ export function composeFiles(deployment: HostDeployment): Written {
     ...(snapshot === undefined
       ? []
       : jobOf(deployment, snapshot, ["sh", "-c", DAILY, "daily", product.name, ...snapshot.args])),
+    ...(archive === undefined ? [] : jobOf(deployment, archive, [product.name, ...archive.args])),
     ...clientOf(deployment),
   ];
   const compose = `docker compose --file ${shellWord(join(out, "compose.yaml"))}`;
@@ -255,5 +257,6 @@ export function composeFiles(deployment: HostDeployment): Written {
       `${compose} ${statusCommand(deployment)}`,
     ],
     warnings: [...imageWarnings(), ...(isRoot ? [asRoot] : []), ...jobWarnings(deployment), ...lowPorts],
+    archiveLog: `${compose} logs ${name}-archive`,
   };
 }

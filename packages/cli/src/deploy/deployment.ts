@@ -20,6 +20,7 @@ export interface DeployFlags extends AppFlags {
   readonly include?: readonly string[];
   readonly gateway?: readonly string[];
   readonly snapshot?: string;
+  readonly archive?: string;
   readonly force?: boolean;
 }
 
@@ -46,14 +47,14 @@ export interface JobFile {
 
 /** A process beside the replicas. It gets these files and this directory, and nothing of a replica. */
 export interface Job {
-  /** "gateway-N" or "snapshot". */
+  /** "gateway-N", "snapshot" or "archive". */
   readonly name: string;
   /** The program's arguments, with the paths of the platform. */
   readonly args: readonly string[];
   readonly files: readonly JobFile[];
   /** The job's cluster file, with all its links. */
   readonly cluster: ClusterConfig;
-  /** The job's writable directory on this machine. For snapshots on Kubernetes, it is the name of a volume claim. */
+  /** The job's writable directory on this machine. On Kubernetes, snapshots and archives name a volume claim. */
   readonly directory: string;
 }
 
@@ -97,9 +98,19 @@ export interface Deployment {
   readonly gateways: readonly GatewayJob[];
   /** The platform runs this job once a day. It saves one snapshot, removes the oldest, and exits. */
   readonly snapshot: Job | undefined;
+  /** The platform keeps exactly one process of this job running. It stores each new block. */
+  readonly archive: Job | undefined;
 }
 
-/** Under systemd and Compose, a machine may run gateways or the snapshot without any replica. */
+type Jobs = Pick<Deployment, "gateways" | "snapshot" | "archive">;
+
+/** Returns the jobs that write backups, into a directory or a volume claim that the user has named. */
+export const backupJobsOf = ({ snapshot, archive }: Jobs): readonly Job[] =>
+  [snapshot, archive].filter((job) => job !== undefined);
+
+export const jobsOf = (jobs: Jobs): readonly Job[] => [...jobs.gateways, ...backupJobsOf(jobs)];
+
+/** Under systemd and Compose, a machine may run jobs without any replica. */
 export type HostDeployment = Omit<Deployment, "homes"> & { readonly homes: readonly HomeFiles[] };
 
 /** What a platform makes of a deployment. */
@@ -109,6 +120,8 @@ export interface Written {
   /** The shell commands that put the files to use. */
   readonly commands: readonly string[];
   readonly warnings?: readonly string[];
+  /** The shell command that shows the archive's log. It is printed only if there is an archive. */
+  readonly archiveLog: string;
 }
 
 export function labelOf(clusterName: string): string {

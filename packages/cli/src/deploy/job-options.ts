@@ -1,4 +1,4 @@
-/** Reads the value of `--gateway` or `--snapshot` with the options of the command that will run. */
+/** Reads the value of `--gateway`, `--snapshot` or `--archive` with the options of the command that will run. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { Command } from "commander";
@@ -22,13 +22,13 @@ function wordsOf(text: string): readonly string[] | undefined {
 }
 
 export class JobOptions {
-  /** The word before the options, which is a gateway's address or the directory of the snapshots. */
+  /** The word before the options, which is a gateway's address or the directory of a backup. */
   readonly subject: string;
   readonly given: Given[] = [];
   readonly refuse: (problem: string) => CommandError;
   readonly #command: Command;
 
-  constructor(field: "gateway" | "snapshot", text: string, command: Command) {
+  constructor(field: "gateway" | "snapshot" | "archive", text: string, command: Command) {
     this.#command = command;
     this.refuse = (problem) => usage(`--${field} ${JSON.stringify(text)}: ${problem}`, field);
     const words = wordsOf(text);

@@ -1,4 +1,4 @@
-/** Turns `--gateway` and `--snapshot` into jobs. Each job gets only the files that its own options name. */
+/** Turns `--gateway`, `--snapshot` and `--archive` into jobs. Each gets only the files that its own options name. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { readJsonFile } from "@narses/admin/internal";
@@ -11,7 +11,7 @@ import { linkFileOf, linkFilesBeside } from "@narses/host/internal";
 import type { Command } from "commander";
 import { CommandError, usage } from "../failure.ts";
 import { tlsFilesOf } from "../listen-options.ts";
-import { appOnHost, CLUSTER_FILE, JOB_FILES, JOB_STATE } from "./deployment.ts";
+import { appOnHost, CLUSTER_FILE, isInside, JOB_FILES, JOB_STATE } from "./deployment.ts";
 import type { DeployFlags, GatewayJob, Job, JobFile, Platform } from "./deployment.ts";
 import { appInImage } from "./image.ts";
 import { JobOptions } from "./job-options.ts";
@@ -207,8 +207,17 @@ export async function gatewaysOf(setting: Setting): Promise<readonly GatewayJob[
   return gateways;
 }
 
+/** Describes a job that runs `command DIRECTORY OPTIONS`. In a container, the directory is its volume. */
+function backupJob(setting: Setting, options: JobOptions, command: readonly string[]): Omit<Job, "name" | "cluster"> {
+  const { platform } = setting;
+  const directory = platform === "kubernetes" ? options.subject : resolve(options.subject);
+  const { args, files } = render(setting, options);
+  const target = platform === "systemd" ? directory : JOB_STATE;
+  return { directory, args: [...command, target, ...args], files };
+}
+
 export async function snapshotOf(setting: Setting): Promise<Job | undefined> {
-  const { program, flags, platform, homes } = setting;
+  const { program, flags, homes } = setting;
   if (flags.snapshot === undefined) return undefined;
   const command = commandIn(commandIn(program, "snapshot"), "save");
   if (command === undefined) throw usage(`${program.name()} cannot save snapshots; leave out --snapshot`, "snapshot");
@@ -220,8 +229,25 @@ export async function snapshotOf(setting: Setting): Promise<Job | undefined> {
   const [first] = homes;
   if (first !== undefined && homes.length < first.cluster.replicas.length)
     options.setDefault("--from-replica", String(first.self));
-  const directory = platform === "kubernetes" ? options.subject : resolve(options.subject);
-  const { args, files } = render(setting, options);
-  const target = platform === "systemd" ? directory : JOB_STATE;
-  return { name: "snapshot", directory, cluster, args: ["snapshot", "save", target, ...args], files };
+  return { name: "snapshot", cluster, ...backupJob(setting, options, ["snapshot", "save"]) };
+}
+
+export async function archiveOf(setting: Setting, others: readonly Job[]): Promise<Job | undefined> {
+  const { program, flags } = setting;
+  if (flags.archive === undefined) return undefined;
+  const command = commandIn(program, "archive");
+  if (command === undefined) throw usage(`${program.name()} cannot keep an archive; leave out --archive`, "archive");
+  const options = new JobOptions("archive", flags.archive, command);
+  const misfit = ["--restore", "--home"].find((flag) => options.has(flag));
+  if (misfit !== undefined) throw options.refuse(`leave out ${misfit}, because the job only follows a running cluster`);
+  const cluster = await addAccess(setting, options, false);
+  if (!options.has("--follow")) options.given.push({ flag: "--follow", value: undefined, kind: undefined });
+  const job = backupJob(setting, options, ["archive"]);
+  // An archive does not begin among other files, and no other job may get its key.
+  const other = others.find(
+    ({ directory }) => isInside(directory, job.directory) || isInside(job.directory, directory),
+  );
+  if (other !== undefined)
+    throw options.refuse(`${other.name} uses ${other.directory}; keep the archive apart from it`);
+  return { name: "archive", cluster, ...job };
 }

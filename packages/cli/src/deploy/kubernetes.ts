@@ -8,13 +8,16 @@ import { jsonText } from "@narses/host/internal";
 import { CACHE_BYTES_DEFAULT } from "@narses/storage";
 import {
   addressesOf,
+  backupJobsOf,
   JOB_STATE,
+  jobsOf,
   settingsIn,
   shellWord,
   socketOf,
   TEMPLATES,
   type Deployment,
   type GatewayJob,
+  type Job,
   type Written,
 } from "./deployment.ts";
 import { appInImage, imageFiles, imageWarnings } from "./image.ts";
@@ -60,9 +63,12 @@ function gatewayValues({ name, args, files, listen, dns, probePort }: GatewayJob
   };
 }
 
+const backupValues = (job: Job | undefined): object =>
+  job === undefined ? {} : { claim: job.directory, args: job.args };
+
 /** Fills the lines of values.yaml that depend on the cluster. JSON is valid YAML. */
 function valuesOf(deployment: Deployment, linkFiles: readonly string[]): string {
-  const { homes, name, flags, product, gateways, snapshot } = deployment;
+  const { homes, name, flags, product, gateways, snapshot, archive } = deployment;
   const filled: Readonly<Record<string, unknown>> = {
     name,
     image: flags.image ?? `${name}:latest`,
@@ -79,7 +85,8 @@ function valuesOf(deployment: Deployment, linkFiles: readonly string[]): string 
     resources: { requests: { cpu: "500m", memory: memoryOf(deployment) } },
     linkFiles: linkFiles.map((path) => basename(path)),
     gateways: gateways.map(gatewayValues),
-    snapshotJob: snapshot === undefined ? {} : { claim: snapshot.directory, args: snapshot.args },
+    snapshotJob: backupValues(snapshot),
+    archiveJob: backupValues(archive),
   };
   return readFileSync(new URL("values.yaml", CHART), "utf8").replace(/^(\w+): .*$/gm, (line, field: string) =>
     Object.hasOwn(filled, field) ? `${field}: ${JSON.stringify(filled[field])}` : line,
@@ -87,7 +94,7 @@ function valuesOf(deployment: Deployment, linkFiles: readonly string[]): string 
 }
 
 function warningsOf(deployment: Deployment): readonly string[] {
-  const { name, homes, flags, gateways, snapshot } = deployment;
+  const { name, homes, flags, gateways } = deployment;
   const { replicas, f } = homes[0].cluster;
   const warnings: string[] = [];
   if (flags.image === undefined)
@@ -112,15 +119,15 @@ function warningsOf(deployment: Deployment): readonly string[] {
   }
   for (const gateway of gateways.filter(({ listen }) => isLoopback(listen.host)))
     warnings.push(`${gateway.name} listens on loopback, so only \`kubectl port-forward\` reaches it; use 0.0.0.0:PORT`);
-  if (snapshot !== undefined)
-    warnings.push(`the snapshots need the volume claim ${snapshot.directory}; create it, if it does not exist yet`);
+  for (const job of backupJobsOf(deployment))
+    warnings.push(`the ${job.name} job needs the volume claim ${job.directory}; create it, if it does not exist yet`);
   return warnings;
 }
 
 export function kubernetesFiles(given: Deployment): Written {
   checkPodLayout(given);
   const { deployment, clusterText, linkFiles, files: ofLinks } = linkMapsOf(given);
-  const { name, out, homes, flags, gateways, snapshot } = deployment;
+  const { name, out, homes, flags } = deployment;
   const filesIn = (folder: string): string[] => readdirSync(new URL(folder, CHART)).map((file) => `${folder}/${file}`);
   const copied = ["Chart.yaml", ...filesIn("templates"), ...filesIn("guard")];
   const files = new Map([
@@ -137,7 +144,6 @@ export function kubernetesFiles(given: Deployment): Written {
   const secret = (suffix: string, entries: readonly string[]): string =>
     `kubectl create secret generic ${name}-${suffix} ${entries.map((entry) => shellWord(`--from-file=${entry}`)).join(" ")} ${apply}`;
   const image = shellWord(flags.image ?? `${name}:latest`);
-  const jobs = snapshot === undefined ? gateways : [...gateways, snapshot];
   return {
     files,
     commands: [
@@ -147,7 +153,7 @@ export function kubernetesFiles(given: Deployment): Written {
         homes.map((home) => `${podOf(deployment, home)}.key=${home.keyPath}`),
       ),
       ...(flags.passphraseFile === undefined ? [] : [secret("passphrase", [`passphrase=${flags.passphraseFile}`])]),
-      ...jobs.map((job) =>
+      ...jobsOf(deployment).map((job) =>
         secret(
           job.name,
           job.files.map((file) => `${file.name}=${file.source}`),
@@ -160,5 +166,6 @@ export function kubernetesFiles(given: Deployment): Written {
       `helm upgrade --install ${name} ${shellWord(join(out, "chart"))}`,
     ],
     warnings: [...imageWarnings(), ...warningsOf(deployment)],
+    archiveLog: `kubectl logs statefulset/${name}-archive`,
   };
 }

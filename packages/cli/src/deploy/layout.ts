@@ -3,7 +3,15 @@ import { existsSync, statSync } from "node:fs";
 import { formatAddress, type Address } from "@narses/gateway";
 import type { HomeFiles } from "@narses/host";
 import { usage } from "../failure.ts";
-import { addressesOf, shellWord, socketOf, type GatewayJob, type HostDeployment, type Job } from "./deployment.ts";
+import {
+  addressesOf,
+  jobsOf,
+  shellWord,
+  socketOf,
+  type GatewayJob,
+  type HostDeployment,
+  type Job,
+} from "./deployment.ts";
 
 interface Port extends Address {
   readonly user: string;
@@ -11,9 +19,6 @@ interface Port extends Address {
   /** The host by which other replicas know this one. */
   readonly machine?: string;
 }
-
-export const jobsOf = ({ gateways, snapshot }: HostDeployment): readonly Job[] =>
-  snapshot === undefined ? gateways : [...gateways, snapshot];
 
 export const adminOnHost = ({ flags }: HostDeployment, { admin, self }: HomeFiles): Address =>
   admin ?? { host: "127.0.0.1", port: flags.adminPort + self };

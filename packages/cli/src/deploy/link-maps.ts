@@ -7,7 +7,7 @@ import { clusterIdOf } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
 import { jsonText, linkFileOf, linkFilesOf } from "@narses/host/internal";
 import { usage } from "../failure.ts";
-import { CLUSTER_FILE, type Deployment, type Job } from "./deployment.ts";
+import { CLUSTER_FILE, jobsOf, type Deployment, type Job } from "./deployment.ts";
 
 /** A cluster file up to this size keeps its links in the chart, and in the Secret of a job. */
 const CHART_CLUSTER_FILE_BYTES_MAX = 256 << 10;
@@ -41,10 +41,10 @@ function linkTexts(file: ClusterConfig): readonly string[] {
 
 /** All pods share the longest chain that any of their cluster files has. */
 export function linkMapsOf(deployment: Deployment): LinkMaps {
-  const { out, homes, gateways, snapshot } = deployment;
+  const { out, homes, gateways, snapshot, archive } = deployment;
   const own = homes[0].epochs.file;
   const isOurs = (file: ClusterConfig): boolean => clusterIdOf(file) === homes[0].epochs.clusterId;
-  const ofJobs = [...gateways, ...(snapshot === undefined ? [] : [snapshot])].map(({ cluster }) => cluster);
+  const ofJobs = jobsOf(deployment).map(({ cluster }) => cluster);
   const all = [own, ...ofJobs.filter(isOurs)];
   if (!all.some(isLarge)) return { clusterText: jsonText(own), deployment, linkFiles: [], files: new Map() };
 
@@ -60,6 +60,11 @@ export function linkMapsOf(deployment: Deployment): LinkMaps {
     const source = join(out, path);
     return { ...job, files: job.files.map((file) => (file.name === CLUSTER_FILE ? { ...file, source } : file)) };
   };
-  const shortened = { ...deployment, gateways: gateways.map(shorten), snapshot: snapshot && shorten(snapshot) };
+  const shortened = {
+    ...deployment,
+    gateways: gateways.map(shorten),
+    snapshot: snapshot && shorten(snapshot),
+    archive: archive && shorten(archive),
+  };
   return { clusterText: withoutLinks(own), deployment: shortened, linkFiles, files };
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { originOf } from "@narses/core";
 import { isLoopbackAddress, type HomeFiles } from "@narses/host";
 import { usage } from "../failure.ts";
-import { addressesOf, socketOf, type Deployment } from "./deployment.ts";
+import { addressesOf, backupJobsOf, socketOf, type Deployment } from "./deployment.ts";
 
 /** Returns the StatefulSet of a replica. Each run of consecutive ids has one, and the first has the cluster's name. */
 export function setOf({ homes, name }: Deployment, { self }: HomeFiles): string {
@@ -39,7 +39,7 @@ function checkAddress(deployment: Deployment, home: HomeFiles, address: string):
 }
 
 export function checkPodLayout(deployment: Deployment): void {
-  const { homes, gateways, snapshot } = deployment;
+  const { homes, gateways } = deployment;
   if (originOf(homes[0].cluster) !== undefined)
     throw usage(
       "this cluster begins with a snapshot, which the chart cannot restore into its volumes; use systemd or compose",
@@ -57,6 +57,7 @@ export function checkPodLayout(deployment: Deployment): void {
   for (const { name, listen, probePort } of gateways)
     if (listen.port === probePort)
       throw usage(`${name} needs port ${probePort} for its probes; choose another port for its clients`, "gateway");
-  if (snapshot !== undefined && !/^[a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?$/.test(snapshot.directory))
-    throw usage(`${snapshot.directory} cannot name a volume claim; use a name such as backups`, "snapshot");
+  for (const { name, directory } of backupJobsOf(deployment))
+    if (!/^[a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?$/.test(directory))
+      throw usage(`${directory} cannot name a volume claim; use a name such as backups`, name);
 }

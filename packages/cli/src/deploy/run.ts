@@ -13,6 +13,7 @@ import { plural } from "../table.ts";
 import { composeFiles } from "./compose.ts";
 import {
   addressesOf,
+  jobsOf,
   labelOf,
   socketOf,
   type Deployment,
@@ -21,7 +22,7 @@ import {
   type Written,
 } from "./deployment.ts";
 import { imageContents } from "./image-contents.ts";
-import { gatewaysOf, isEncrypted, snapshotOf } from "./jobs.ts";
+import { archiveOf, gatewaysOf, isEncrypted, snapshotOf } from "./jobs.ts";
 import { kubernetesFiles } from "./kubernetes.ts";
 import { systemdFiles } from "./systemd.ts";
 
@@ -91,14 +92,15 @@ export async function deploy(
   if (homes.some(({ keyPath }) => isEncrypted(keyPath)) && flags.passphraseFile === undefined)
     throw usage("the keys are encrypted, so the replicas need --passphrase-file to start", "passphrase-file");
   const setting = { platform, program, flags, homes };
-  const jobs = { gateways: await gatewaysOf(setting), snapshot: await snapshotOf(setting) };
-  const all = [...jobs.gateways, ...(jobs.snapshot === undefined ? [] : [jobs.snapshot])];
+  const others = { gateways: await gatewaysOf(setting), snapshot: await snapshotOf(setting), archive: undefined };
+  const jobs = { ...others, archive: await archiveOf(setting, jobsOf(others)) };
+  const all = jobsOf(jobs);
   const cluster = (homes[0] ?? all[0])?.cluster;
   if (cluster === undefined || !existsSync(flags.dir)) throw noHome(flags.dir);
   const jobFiles = all.flatMap(({ files }) => files);
   const contents = platform === "systemd" ? [] : await imageContents({ flags, homes }, jobFiles);
   const deployment = { ...given, ...jobs, homes, contents, name: labelOf(cluster.name) };
-  const { files, commands, warnings = [] } = filesFor(platform, deployment);
+  const { files, commands, warnings = [], archiveLog } = filesFor(platform, deployment);
   const paths = [...files].map(([file, text]) => ({ path: join(out, file), text }));
   const edited = paths.find(({ path, text }) => existsSync(path) && readFileSync(path, "utf8") !== text);
   if (edited !== undefined && flags.force !== true) {
@@ -117,10 +119,17 @@ export async function deploy(
     writeSynced(path, text);
   }
   for (const warning of warnings) output.note(`warning: ${warning}`);
+  const hasArchive = jobs.archive !== undefined;
+  const keyAdvice = "At each start, the archive logs its key for keepBlocks.archive in replica.json. Read it with:";
   const lines = [
-    `${out}/ has the files for ${plural(homes.length, "replica")}, ${plural(jobs.gateways.length, "gateway")} (--gateway) and ${jobs.snapshot === undefined ? "no" : "a"} daily snapshot (--snapshot). Next:`,
+    `${out}/ has the files for ${plural(homes.length, "replica")}, ${plural(jobs.gateways.length, "gateway")} (--gateway), ` +
+      `${jobs.snapshot === undefined ? "no" : "a"} daily snapshot (--snapshot) and ${hasArchive ? "an" : "no"} archive (--archive). Next:`,
     ...commands.map((command) => `  ${command}`),
+    ...(hasArchive ? [keyAdvice, `  ${archiveLog}`] : []),
   ];
-  output.result({ files: paths.map(({ path }) => path), commands, warnings }, lines.join("\n"));
+  output.result(
+    { files: paths.map(({ path }) => path), commands, warnings, ...(hasArchive && { archiveLog }) },
+    lines.join("\n"),
+  );
   return undefined;
 }

@@ -1,20 +1,12 @@
-/** Writes a systemd service for each replica and gateway, and a service with a timer for the daily snapshot. */
+/** Writes a systemd service for each replica, gateway and archive, and one with a timer for the daily snapshot. */
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { formatAddress } from "@narses/gateway";
 import type { HomeFiles } from "@narses/host";
 import { usage } from "../failure.ts";
-import { appOnHost, gatewayArgs, isInside, pathsOf, shellWord } from "./deployment.ts";
+import { appOnHost, gatewayArgs, isInside, jobsOf, pathsOf, shellWord } from "./deployment.ts";
 import type { HostDeployment, Job, Written } from "./deployment.ts";
-import {
-  adminOnHost,
-  checkPorts,
-  directoryCommands,
-  hasPrivilegedPort,
-  jobsOf,
-  jobWarnings,
-  ownerOf,
-} from "./layout.ts";
+import { adminOnHost, checkPorts, directoryCommands, hasPrivilegedPort, jobWarnings, ownerOf } from "./layout.ts";
 import { monitoringFiles, targetsOnHost } from "./monitoring.ts";
 import { lastingPathOf } from "./program-path.ts";
 
@@ -83,7 +75,7 @@ function replicaUnit(deployment: HostDeployment, files: HomeFiles): Unit {
 }
 
 function jobUnit(deployment: HostDeployment, job: Job, args: readonly string[]): Unit {
-  const { flags, homes } = deployment;
+  const { flags, homes, archive } = deployment;
   const paths = [job.directory, ...job.files.map(({ source }) => source)];
   const secrets = [
     join(flags.dir, "admin.key"),
@@ -95,6 +87,8 @@ function jobUnit(deployment: HostDeployment, job: Job, args: readonly string[]):
   const hidden = [...new Set(secrets)].filter(
     (secret) => !own.some((path) => isInside(secret, path) || isInside(path, secret)),
   );
+  // This key lets replicas prune. The archive creates it at its first start, so it may not exist yet.
+  if (archive !== undefined && job !== archive) hidden.push(join(archive.directory, "archive.key"));
   return { title: `The ${job.name}`, uid: ownerOf(deployment, job).uid, paths, hidden, args };
 }
 
@@ -140,7 +134,7 @@ function ownerWarnings({ flags: { user, dir }, homes }: HostDeployment): readonl
 }
 
 export function systemdFiles(deployment: HostDeployment): Written {
-  const { name, out, homes, gateways, snapshot } = deployment;
+  const { name, out, homes, gateways, snapshot, archive } = deployment;
   const clashes = checkPorts(deployment, true);
   const units = new Map<string, string>();
   const add = (suffix: string | number, unit: Unit, kind: string): void =>
@@ -155,6 +149,7 @@ export function systemdFiles(deployment: HostDeployment): Written {
     add(snapshot.name, jobUnit(deployment, snapshot, snapshot.args), DAILY);
     units.set(`${name}-snapshot.timer`, timerOf(deployment));
   }
+  if (archive !== undefined) add(archive.name, jobUnit(deployment, archive, archive.args), SERVER);
   const names = [...units.keys()];
   return {
     files: new Map([...units, ...monitoringFiles(deployment, targetsOnHost(deployment))]),
@@ -165,5 +160,6 @@ export function systemdFiles(deployment: HostDeployment): Written {
       `sudo systemctl enable --now ${names.filter((unit) => unit !== `${name}-snapshot.service`).join(" ")}`,
     ],
     warnings: [...ownerWarnings(deployment), ...jobWarnings(deployment), ...clashes],
+    archiveLog: `sudo journalctl --unit ${name}-archive.service`,
   };
 }

@@ -73,3 +73,24 @@ securityContext:
   {{- toJson (dict "name" "files" "secret" (dict "secretName" (last .) "defaultMode" 288)) }}
 {{- end }}
 {{- end }}
+
+{{/* The pod of the snapshot or the archive, with its claim and its own files. Takes (list $ PART JOB). */}}
+{{- define "narses.backupPod" -}}
+{{- $root := first . }}
+{{- $part := index . 1 }}
+{{- $job := last . }}
+{{- include "narses.podDefaults" $root }}
+automountServiceAccountToken: false
+containers:
+  - name: {{ $part }}
+    {{- include "narses.containerDefaults" $root | nindent 4 }}
+    command: {{ toJson $root.Values.command }}
+    args: {{ include "narses.args" $job.args }}
+    resources: {{ toJson (index $root.Values $part).resources }}
+    volumeMounts:
+      - { name: state, mountPath: /state }
+      - { name: files, mountPath: /secret, readOnly: true }
+volumes:
+  - { name: state, persistentVolumeClaim: { claimName: {{ quote $job.claim }} } }
+  - {{ include "narses.filesVolume" (list $root (print $root.Values.name "-" $part)) }}
+{{- end }}

@@ -14,19 +14,6 @@ spec:
       template:
         metadata: { labels: {{ $labels }} }
         spec:
-          {{- include "narses.podDefaults" $ | nindent 10 }}
-          automountServiceAccountToken: false
+          {{- include "narses.backupPod" (list $ "snapshot" .) | nindent 10 }}
           restartPolicy: Never
-          containers:
-            - name: snapshot
-              {{- include "narses.containerDefaults" $ | nindent 14 }}
-              command: {{ toJson $.Values.command }}
-              args: {{ include "narses.args" .args }}
-              resources: {{ toJson $.Values.snapshot.resources }}
-              volumeMounts:
-                - { name: snapshots, mountPath: /state }
-                - { name: files, mountPath: /secret, readOnly: true }
-          volumes:
-            - { name: snapshots, persistentVolumeClaim: { claimName: {{ quote .claim }} } }
-            - {{ include "narses.filesVolume" (list $ (print $.Values.name "-snapshot")) }}
 {{- end }}
