@@ -27,6 +27,17 @@ function notices(ledger: LedgerOnABench, kind: string): readonly string[] {
   return (ledger.machine.notices?.(context) ?? []).flatMap((notice) => (notice.kind === kind ? [notice.text] : []));
 }
 
+describe("the notice of an approval", () => {
+  test.each([
+    ["an amount that is none", 3, overdraft("5\n")],
+    ["fewer approvals under rules 2", 2, need(1)],
+  ])("names no command for %s, because that would submit something else", (_, rules, operation) => {
+    const ledger = found(rules);
+    expect(passes(ledger, operation, "d")).toBe(false);
+    expect(notices(ledger, "pending")).toEqual([expect.stringMatching(/: narses-ledger approvals show$/)]);
+  });
+});
+
 describe("waiting", () => {
   test("one admin cannot lower the approvals by waiting, or return to the rules that allowed it", () => {
     const ledger = found();

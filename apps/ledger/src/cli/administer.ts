@@ -3,10 +3,29 @@ import { CommandError, EXIT, refusalOf } from "narses/cli";
 import { hasher } from "narses/protocol";
 import type { Certified, LedgerClient, OperationByType, Results } from "../client/ledger-client.ts";
 import { payloadDigest } from "../state-machine/digest.ts";
-import { idOf } from "../state-machine/matters.ts";
+import { fingerprintOf, idOf } from "../state-machine/matters.ts";
 import type { AdminOperation } from "../state-machine/operations.ts";
 
 export const approvalId = (operation: AdminOperation): string => idOf(operation, payloadDigest(hasher));
+
+/**
+ * Fetches the operation that `--pending` names, so that a further admin needs none of the first one's files.
+ * @throws CommandError APPROVAL_UNKNOWN
+ */
+export async function pendingOperation<T extends AdminOperation["type"]>(
+  ledger: LedgerClient,
+  type: T,
+  fingerprint: string,
+): Promise<Extract<AdminOperation, { readonly type: T }>> {
+  const { result } = await ledger.ask({ type: "approvals" });
+  const found = result.pending.find(
+    ({ operation }) => operation.type === type && fingerprintOf(operation, payloadDigest(hasher)) === fingerprint,
+  );
+  if (found !== undefined) return found.operation as Extract<AdminOperation, { readonly type: T }>;
+  const problem = `no pending ${type} has the fingerprint ${JSON.stringify(fingerprint.slice(0, 64))}`;
+  const advice = "It may have been applied or withdrawn. See: narses-ledger approvals show";
+  throw new CommandError("APPROVAL_UNKNOWN", EXIT.refused, `${problem}. ${advice}`, { field: "pending" });
+}
 
 /**
  * Submits the operation. If one admin is not enough, it submits this admin's approval instead.

@@ -15,8 +15,11 @@ export function textOf(op: AdminOperation): string {
   return JSON.stringify(fieldsOf(op.type === "grants.set" ? { ...op, parties: op.parties.map(fieldsOf) } : op));
 }
 
+/** Names exactly one operation. The short id does not, because an admin can search for two operations that share one. */
+export const fingerprintOf = (op: AdminOperation, digestOf: PayloadDigest): string => toHex(digestOf([textOf(op)]));
+
 /** Returns the short name by which people refer to a pending operation. */
-export const idOf = (op: AdminOperation, digestOf: PayloadDigest): string => toHex(digestOf([textOf(op)])).slice(0, 12);
+export const idOf = (op: AdminOperation, digestOf: PayloadDigest): string => fingerprintOf(op, digestOf).slice(0, 12);
 
 /** Names the setting that the operation decides. Two operations on the same matter are alternatives. */
 export function matterOf(op: AdminOperation): string {

@@ -1,6 +1,7 @@
 /** Tells all parties what is pending in the ledger, and what some of them can do without the others. */
 import type { AppMembership, AppReader, Notice } from "narses/client";
 import { surplusAdmins } from "./admins.ts";
+import { approvalCommand, hasInvisible } from "./approval-command.ts";
 import { openApprovals } from "./decisions.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { ACCOUNTS_MAX, MEMBERS_MAX } from "./limits.ts";
@@ -29,6 +30,11 @@ export interface NoticeContext {
 export const SWITCH_RULES = "narses-ledger cluster plan upgrade.json --upgrade";
 const NAME_ADMINS = "narses-ledger admins set, with one key or member.json for each party";
 
+/** A replica cuts a notice after this many characters, which would change a command at its end. */
+const NOTICE_LENGTH_MAX = 1_000;
+/** A command must leave this much of a notice for who approved what. */
+const SUMMARY_LENGTH_MIN = 150;
+
 const timeText = (ms: number): string => `${new Date(ms).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 const assetsOf = (store: AppReader): readonly Asset[] => assetCodes(store).map((code) => requireAsset(store, code));
 
@@ -40,8 +46,22 @@ function keysText(store: AppReader, ...keys: readonly string[]): string {
   return texts.join(", ");
 }
 
+/** Ends with the command, or with the way to get it. Only the summary is ever shortened. */
+function approvalText(summary: string, deadline: string, command: string | undefined): string {
+  const endingWith = (advice: string): string => `. ${deadline}. ${advice}`;
+  let ending = endingWith(`To approve it too, run: ${command}`);
+  if (command === undefined)
+    ending = endingWith("No command can repeat it. Read it with: narses-ledger approvals show");
+  else if (hasInvisible(command) || ending.length > NOTICE_LENGTH_MAX - SUMMARY_LENGTH_MIN)
+    ending = endingWith(
+      "Its command is too long or has invisible characters. Get it with: narses-ledger approvals show",
+    );
+  const room = NOTICE_LENGTH_MAX - ending.length;
+  return (summary.length > room ? `${summary.slice(0, room - 1).replace(/\p{Cs}$/u, "")}…` : summary) + ending;
+}
+
 function* pending(context: NoticeContext, digestOf: PayloadDigest): Generator<string> {
-  const { store } = context;
+  const { store, version = RULES } = context;
   const { needed, lowered } = approvalsOf(store);
   if (lowered !== undefined)
     yield `the number of approvals drops to ${lowered.needed} at ${timeText(lowered.at)}, because one admin asked. ` +
@@ -51,9 +71,13 @@ function* pending(context: NoticeContext, digestOf: PayloadDigest): Generator<st
     yield `${keysText(store, successor.issuer)} becomes the issuer of ${code} at ${timeText(successor.at)}. ` +
       `The issuer can object with: narses-ledger asset issuer ${code} ${issuer}`;
   }
+  const rules = rulesIn({ store, version });
   for (const { operation, by, expires } of openApprovals(context))
-    yield `${keysText(store, ...by)} approved: ${describeOperation(operation)}. ` +
-      `Approval ${idOf(operation, digestOf)} waits for others until ${timeText(expires)}`;
+    yield approvalText(
+      `${keysText(store, ...by)} approved: ${describeOperation(operation)}`,
+      `Approval ${idOf(operation, digestOf)} waits for others until ${timeText(expires)}`,
+      approvalCommand(operation, { rules, needed }, digestOf),
+    );
 }
 
 function* warnings({ store, membership, version = RULES }: NoticeContext): Generator<string> {

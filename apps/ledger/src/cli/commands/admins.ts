@@ -7,6 +7,7 @@ import {
   examples,
   EXIT,
   integerOption,
+  Option,
   plural,
   usage,
   type ClientFlags,
@@ -16,11 +17,12 @@ import {
 } from "narses/cli";
 import { ADMINS_NAMED_MAX } from "../../state-machine/limits.ts";
 import type { SetAdmins } from "../../state-machine/operations.ts";
-import { submitApproval } from "../administer.ts";
+import { pendingOperation, submitApproval } from "../administer.ts";
 import { requireThirdRules, withConnection } from "../connection.ts";
 
 interface Flags extends ClientFlags {
-  readonly admin: readonly string[];
+  readonly admin?: readonly string[];
+  readonly pending?: string;
   readonly approvals?: number;
 }
 
@@ -40,15 +42,21 @@ function explainUnlisted(error: unknown): never {
 }
 
 async function set({ output, signal }: CommandContext, _args: unknown, flags: Flags): Promise<undefined> {
+  if (flags.admin === undefined && flags.pending === undefined)
+    throw usage("name each admin with --admin, or a pending proposal with --pending", "admin");
   // All parties must submit the same operation, in whatever order they name the admins.
-  const admins = (await Promise.all(flags.admin.map(readAdmin))).sort((a, b) => (a.publicKey < b.publicKey ? -1 : 1));
+  const named = await Promise.all((flags.admin ?? []).map(readAdmin));
+  named.sort((a, b) => (a.publicKey < b.publicKey ? -1 : 1));
   await withConnection(
     flags,
     { signal, note: output.note, acceptsReplicaKey: true },
     async ({ ledger, epochs, publicKey }) => {
       const current = await requireThirdRules(ledger);
       const { cluster } = epochs.current;
-      const needed = flags.approvals ?? Math.max(current.needed, cluster.f + 1);
+      const { admins, needed } =
+        flags.pending === undefined
+          ? { admins: named, needed: flags.approvals ?? Math.max(current.needed, cluster.f + 1) }
+          : await pendingOperation(ledger, "admins.set", flags.pending);
       if (needed <= cluster.f)
         output.note(
           `warning: ${cluster.f} of the parties may be faulty, and that is enough to approve any admin operation`,
@@ -76,7 +84,7 @@ export function addAdmins(group: Command, runner: Runner): void {
     .description(
       "name all admins, and take the role from every other key. The admins approve this, or else the keys that approve a reconfiguration",
     )
-    .requiredOption(
+    .option(
       "--admin <KEY_OR_FILE>",
       "public key or member.json of an admin; give one for each party",
       (value: string, before: readonly string[] = []) => [...before, value],
@@ -85,6 +93,11 @@ export function addAdmins(group: Command, runner: Runner): void {
       "--approvals <N>",
       "admins who must approve from then on (default: as many as now, and at least f + 1)",
       integerOption(1, ADMINS_NAMED_MAX),
+    )
+    .addOption(
+      new Option("--pending <FINGERPRINT>", "approve the proposal that `status` lists with this fingerprint").conflicts(
+        ["admin", "approvals"],
+      ),
     );
   const line = "narses-ledger admins set --admin a.json --admin b.json --admin c.json --admin d.json";
   runner.run(examples(addClusterOptions(command, { signs: true }), [line, `${line} --key ./acme/replica.key`]), set);

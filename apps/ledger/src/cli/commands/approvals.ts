@@ -7,11 +7,15 @@ import {
   EXIT,
   plural,
   usage,
+  visible,
   type ClientFlags,
   type Command,
   type CommandContext,
   type Runner,
 } from "narses/cli";
+import { hasher } from "narses/protocol";
+import { approvalCommand, spelledOut } from "../../state-machine/approval-command.ts";
+import { payloadDigest } from "../../state-machine/digest.ts";
 import { describeOperation } from "../../state-machine/operations.ts";
 import { administer, approvalId } from "../administer.ts";
 import { requireThirdRules, withConnection, withLedger } from "../connection.ts";
@@ -24,8 +28,11 @@ async function show(context: CommandContext, _args: Args, flags: ClientFlags): P
     { signal: context.signal, note: context.output.note, acceptsReplicaKey: true },
     async ({ ledger }) => {
       const { result } = await ledger.ask({ type: "approvals" });
-      const { needed, admins, lowered } = result;
-      const pending = result.pending.map((one) => ({ id: approvalId(one.operation), ...one }));
+      const { needed, admins, lowered, rules = 2 } = result;
+      const pending = result.pending.map((one) => {
+        const command = approvalCommand(one.operation, { rules, needed }, payloadDigest(hasher));
+        return { id: approvalId(one.operation), ...one, command: command && spelledOut(command) };
+      });
       const known = (keys: readonly string[]): string => keys.map((key) => `${key.slice(0, 16)}…`).join(", ");
       const lines = [
         `${needed} of ${plural(admins, "admin")} must approve each admin operation`,
@@ -37,12 +44,13 @@ async function show(context: CommandContext, _args: Args, flags: ClientFlags): P
                 `unless an admin objects with: narses-ledger approvals set ${needed}`,
             ]),
         // The full JSON is shown, because another admin must approve exactly this operation, including its memo.
-        ...pending.flatMap(({ id, operation, by, expires }) => [
+        ...pending.flatMap(({ id, operation, by, expires, command }) => [
           `  ${id}  ${describeOperation(operation)}: approved by ${known(by)}, until ${new Date(expires).toISOString()}`,
           `    ${JSON.stringify(operation)}`,
+          ...(command === undefined ? [] : [`    ${command}`]),
         ]),
       ];
-      context.output.result({ ...result, pending }, lines.join("\n"));
+      context.output.result({ ...result, pending }, lines.map(visible).join("\n"));
     },
   );
   return undefined;

@@ -11,6 +11,7 @@ import {
   plural,
   requireNewFile,
   table,
+  usage,
   visible,
   type ClientFlags,
   type Command,
@@ -24,11 +25,15 @@ import { claimantOf, grantOf, grantsProblem, isIbanPrefix } from "../../state-ma
 import { SWITCH_RULES } from "../../state-machine/notices.ts";
 import type { Party, SetGrants } from "../../state-machine/operations.ts";
 import { firstProblem } from "../../state-machine/schemas.ts";
-import { administer } from "../administer.ts";
+import { administer, pendingOperation } from "../administer.ts";
 import { withLedger } from "../connection.ts";
 import { addGrantOptions, collect, partyOf, withGrants, type GrantFlags } from "../grant-options.ts";
 
 type Arguments = readonly (string | undefined)[];
+
+interface ProposalFlags extends ClientFlags {
+  readonly pending?: string;
+}
 
 interface Conflict {
   readonly id: string;
@@ -150,23 +155,35 @@ async function plan(
   });
 }
 
-async function show(context: CommandContext, [file]: Arguments, flags: ClientFlags): Promise<undefined> {
-  const proposed = file === undefined ? undefined : readProposal(file).parties;
+/** Reads FILE before any connection is opened, so that a wrong file fails at once. */
+function proposalIn(file: string | undefined, { pending }: ProposalFlags): Omit<SetGrants, "type"> | undefined {
+  if (file === undefined) return undefined;
+  if (pending !== undefined) throw usage("name either a file or --pending, and not both", "pending");
+  return readProposal(file);
+}
+
+async function show(context: CommandContext, [file]: Arguments, flags: ProposalFlags): Promise<undefined> {
+  const written = proposalIn(file, flags);
   return withLedger(context, flags, async ({ ledger }) => {
-    const parties = proposed ?? (await ledger.ask({ type: "grants" })).result.parties;
+    const proposed =
+      flags.pending === undefined ? written : await pendingOperation(ledger, "grants.set", flags.pending);
+    const { parties } = proposed ?? (await ledger.ask({ type: "grants" })).result;
     const conflicts = await conflictsOf(ledger, parties);
     context.output.result({ parties, conflicts }, describe(parties, conflicts));
   });
 }
 
-async function approve(context: CommandContext, args: Arguments, flags: ClientFlags): Promise<undefined> {
-  const { parties, replaces: planned } = readProposal(argument(args, 0));
+async function approve(context: CommandContext, [file]: Arguments, flags: ProposalFlags): Promise<undefined> {
+  const written = proposalIn(file, flags);
+  const { pending = "" } = flags;
+  if (written === undefined && pending === "") throw usage("name the file of the grants, or pass --pending", "file");
   return withLedger(context, flags, async ({ ledger }) => {
+    const { parties, replaces: planned } = written ?? (await pendingOperation(ledger, "grants.set", pending));
     const conflicts = await conflictsOf(ledger, parties);
     context.output.note(describe(parties, conflicts));
     const changes = await reportChanges(context, ledger, parties);
-    // A file without a revision can only be a strict ledger's first grants.
-    const replaces = planned ?? ((await isStrict(ledger)) ? 0 : undefined);
+    // A file without a revision can only be a strict ledger's first grants. A pending proposal must stay as it is.
+    const replaces = planned ?? (written !== undefined && (await isStrict(ledger)) ? 0 : undefined);
     const { result, seq } = await administer(ledger, { type: "grants.set", parties, replaces });
     context.output.result({ ...result, ...changes, conflicts, block: seq }, `the grants are in force (block ${seq})`);
   });
@@ -179,10 +196,18 @@ export function addGrants(group: Command, runner: Runner): void {
     .description("write the grants as they will be to a new file, and list the accounts that conflict with them")
     .option("--member <FILE>", "add the party of this member.json; may be repeated", collect);
   runner.run(add(planning, "plan grants.json --member acme.json --grant acme=ACME:"), plan);
+  const pending = [
+    "--pending <FINGERPRINT>",
+    "instead of FILE, the proposal that `status` lists with this fingerprint",
+  ] as const;
   const showing = group
     .command("show [FILE]")
-    .description("show the grants in force, or those of a file, and their conflicts");
+    .description("show the grants in force, or those of a file, and their conflicts")
+    .option(...pending);
   runner.run(add(showing, "show grants.json"), show);
-  const approving = group.command("approve <FILE>").description("approve the grants of a file (admins only)");
+  const approving = group
+    .command("approve [FILE]")
+    .description("approve the grants of a file or of a pending proposal (admins only)")
+    .option(...pending);
   runner.run(add(approving, "approve grants.json"), approve);
 }
