@@ -129,6 +129,7 @@ function dispatch(operation: Operation, work: Work, listener: Listener | undefin
 export function createConsulApp(): ConsulApp {
   let listener: Listener | undefined;
   const app = defineServiceMachine<Operation, Outcome, Meta>({
+    program: "narses-consul",
     operation: operationSchema,
     terms: TERMS,
     senders: {

@@ -81,15 +81,17 @@ test("a gateway gets Consul's permission error until two of four parties have gr
   await run("grants approve @grants.json --home @b --dir @b");
   await run("grants withdraw --home @b --dir @b");
   await run("grants approve @grants.json --home @a --dir @a");
-  expect((await attempt("status --dir @c")).printed).toContain("pending: replica 0 approves");
+  const notice = /^pending: replica 0 approves the grants (\w+).*`narses-consul (.*)`.*: narses-consul (.*)$/m;
+  const [, proposed = "none", show = "", approve = ""] = notice.exec((await attempt("status --dir @c")).printed) ?? [];
+  const asParty = (line: string, name: string) => run(`${line.replace("grants.json", "@grants.json")} --dir @${name}`);
+  expect((await asParty(show, "c")).split("\n")[0]).toContain(proposed);
   expect(await api.call("PUT", "kv/new/k", "v")).toMatchObject({
     status: 403,
     text: expect.stringMatching(/^Permission denied/),
   });
   const { status, json } = await api.call("PUT", "txn", [{ KV: { Verb: "delete", Key: "new/k" } }]);
   expect([status, json.Errors]).toEqual([409, [{ OpIndex: 0, What: "Permission denied" }]]);
-  for (const late of ["c", "d"])
-    expect(await run(`grants approve @grants.json --home @${late} --dir @${late}`)).toContain("are in force");
+  for (const late of ["c", "d"]) expect(await asParty(`${approve} --home @${late}`, late)).toContain("are in force");
   expect(await api.put("kv/new/k", "v")).toBe(true);
   expect(await run("grants show --dir @d")).toContain("the quota is 99999 bytes");
 });

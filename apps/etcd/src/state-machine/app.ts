@@ -75,6 +75,7 @@ function dispatch(operation: Operation, context: Context, meta: Meta, signer: Si
 }
 
 export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineServiceMachine<Operation, Outcome, Meta>({
+  program: "narses-etcd",
   operation: operationSchema,
   earlierOperation: earlierOperationSchema,
   terms: TERMS,

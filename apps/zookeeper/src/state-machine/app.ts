@@ -114,6 +114,7 @@ function dispatch(
 export function createZooKeeperApp(): ZooKeeperApp {
   let listener: NoteListener | undefined;
   const app = defineServiceMachine<Operation, Outcome, Meta>({
+    program: "narses-zookeeper",
     operation: operationSchema,
     terms: TERMS,
     senders: {

@@ -77,9 +77,9 @@ function readProposal(file: string, terms: GrantTerms): Grants {
   return checked(file, () => parseGrants(JSON.parse(text), terms));
 }
 
-function show({ output, connection, grants, ballot, power, terms }: Run, [file]: Args): void {
+function show({ output, connection, grants, ballot, power, program, terms }: Run, [file]: Args): void {
   const shown = file === undefined ? grants : readProposal(file, terms);
-  const pending = pendingIn(ballot, electorateOf(connection));
+  const pending = pendingIn(ballot, electorateOf(connection), program);
   const lines = [grantsText(shown, grants, terms), ...pending.map(({ text }) => `pending: ${text}`)];
   if (power !== undefined) lines.push(`warning: ${power}`);
   output.result({ ...shown, fingerprint: fingerprintOf(shown), pending, power }, lines.join("\n"));

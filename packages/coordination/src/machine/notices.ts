@@ -28,11 +28,17 @@ export function powersOf(parties: readonly Party[], { rights, remaining }: Grant
   ].map((text) => ({ kind: "power", text }));
 }
 
-export function pendingIn(ballot: Ballot, cluster: Electorate): Notice[] {
+/** The state holds only the fingerprint of a proposal, so the reader must get its file from the party. */
+export function pendingIn(ballot: Ballot, cluster: Electorate, program: string | undefined): Notice[] {
+  const grants = program === undefined ? "grants" : `${program} grants`;
+  // `grants show` also lists these notices, so only its first line says anything about the file.
+  const advice =
+    "ask its party for the proposal, and save it as grants.json. " +
+    `Read it with \`${grants} show grants.json\`, whose first line must have this fingerprint. ` +
+    `To approve it too, add the --home of your replica to: ${grants} approve grants.json`;
   return votesOf(ballot, cluster).flatMap(({ replica, fingerprint }) => {
     if (fingerprint === null) return [];
     const approval = `replica ${cluster.replicaKeys.indexOf(replica)} approves the grants ${fingerprint}`;
-    const advice = "ask its party for the proposal, and read it with `grants show FILE`";
     return { kind: "pending", text: `${approval}, which need ${approvalsNeeded(cluster)} approvals; ${advice}` };
   });
 }

@@ -43,6 +43,8 @@ interface ServiceDefinition<Op extends Typed, Result, Meta> {
   readonly operation: StandardSchema<Op, Op>;
   /** The schema of versions 1 and 2, if version 3 accepts more. Their blocks store its refusals. */
   readonly earlierOperation?: StandardSchema<Op, Op>;
+  /** The name of the service's program, with which the commands in its notices begin. */
+  readonly program?: string;
   readonly terms: GrantTerms;
   readonly senders: Readonly<Record<Exclude<Op["type"], "adopt">, Sender>>;
   /** All timers of the service by their ids, except that of the leases. */
@@ -143,7 +145,8 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     apply: applyChecked,
     notices({ store, version, membership }) {
       if (version < GRANTS_VERSION) return [{ kind: "warning", text: OLD_RULES }];
-      const pending = membership.cluster === undefined ? [] : pendingIn(ballotIn(store), clusterOf({ membership }));
+      const pending =
+        membership.cluster === undefined ? [] : pendingIn(ballotIn(store), clusterOf({ membership }), service.program);
       const text = powerIn(store);
       const own = text === undefined ? [] : [{ kind: "warning", text } as const];
       return [...pending, ...own, ...powersOf(partiesIn(store), terms)];
