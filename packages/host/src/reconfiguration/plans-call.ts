@@ -21,6 +21,7 @@ const steps = listOf(z.object({ config: z.string(), signatures, trial: signature
 const proof = z.object({ key: hex, signature });
 const question = z.union([proof.extend({ id: hex }), proof.extend({ steps })]);
 
+/** The most plans that an approver reads from one answer of a mailbox. */
 const PLANS_LISTED_MAX = 4_096;
 
 export const mailboxAnswer: z.ZodType<MailboxAnswer> = z.object({
