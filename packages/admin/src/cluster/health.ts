@@ -2,7 +2,6 @@
 import { quorums, TICK_MS, traitsOf, type ClusterConfig } from "@narses/core";
 import { seconds } from "../text.ts";
 import type { ReplicaReport, ReplicaState } from "./replica-report.ts";
-import type { WaitingPlan } from "@narses/runtime";
 import { waitingPlansIn } from "./waiting-plans.ts";
 
 /** Long enough for most elections and view changes, and for replicas that have just started to connect. */
@@ -87,7 +86,7 @@ export interface ClusterHealth {
   readonly divergedAt: number | undefined;
   readonly reports: readonly ReplicaReport[];
   /** The plans that more than f replicas report as waiting for approvals. Absent if there are none. */
-  readonly plans?: readonly WaitingPlan[];
+  readonly plans?: NonNullable<ReplicaState["plans"]>;
 }
 
 export function healthOf(reports: readonly ReplicaReport[], cluster: ClusterConfig): ClusterHealth {

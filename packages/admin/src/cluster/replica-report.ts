@@ -3,7 +3,7 @@ import type { AppClient, Client } from "@narses/client";
 import { NarsesError, REPLICAS_MAX, type Notice } from "@narses/core";
 import type { NetworkClientTransport } from "@narses/network";
 import { ConnectedClient } from "@narses/client/internal";
-import { blocksSchema, heldIn, holdingsSchema, type Holdings, type WaitingPlan } from "@narses/runtime";
+import { blocksSchema, heldIn, holdingsSchema, type Holdings } from "@narses/runtime";
 import { untilConnected } from "./choice.ts";
 import * as z from "zod";
 
@@ -85,7 +85,15 @@ export interface ReplicaState {
   /** What its state machine tells operators. Releases up to 0.3 report none. */
   readonly notices?: readonly Notice[] | undefined;
   /** The plans that wait in its mailbox. Releases up to 0.6 have none. */
-  readonly plans?: readonly WaitingPlan[] | undefined;
+  readonly plans?:
+    | readonly {
+        /** Pass it to `cluster approve`, or to `fetchPlan`. */
+        readonly id: string;
+        /** The approvers that have signed it and have not withdrawn. */
+        readonly signed: readonly string[];
+        readonly expiresAtMs?: number | undefined;
+      }[]
+    | undefined;
 }
 
 export interface ReplicaFork {
