@@ -243,7 +243,10 @@ test("replicas without a mailbox are named if they keep a quorum from storing th
   age("delta");
   expect(await outcomeOf(file, "acme")).toBe("waiting");
   age("cobalt");
-  await site.expectOutput(`cluster approve ${file} --home @birch`, 3, /Upgrade replica 2, 3, or pass the plan's file/);
+  const refusal = /Nothing was signed. Upgrade replica 2, 3, or pass the plan's file/;
+  await site.expectOutput(`cluster approve ${file} --home @birch`, 3, refusal);
+  expect(await waitingAt("birch")).toMatchObject([{ signed: { length: 1 } }]);
+  await site.ok(`cluster sign ${file} --home @birch`);
   expect(await outcomeOf(file, "cobalt")).toBe("applied");
   await settled(epoch);
 });

@@ -62,6 +62,7 @@ test("a foreign, forked, damaged or too short source is refused, and nothing cha
     if (name.endsWith(".blocks")) flipByte(site.path(`damaged/${name}`), 400);
   await site.expectOutput(`archive @damaged ${RESTORE}`, 6, /is damaged or truncated/);
   await site.expectOutput(`archive @early ${RESTORE} --timeout 2`, 3, /only against block 22.*restore a later source/s);
+  await site.expectOutput(`archive @old/replica-0 ${RESTORE}`, 3, /replica-0 is in use/);
   expect(firstHeld()).toEqual(before);
 });
 

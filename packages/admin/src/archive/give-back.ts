@@ -71,11 +71,19 @@ function placeOf({ epochs, key }: Job): { readonly epoch: number; readonly repli
   throw new AdminError("KEY_INVALID", "signer", message, { field: "home" });
 }
 
-function stalledText(holdings: Holdings, wanted: readonly Blocks[], { source, timeoutMs }: Job): string {
-  const top = wanted.at(-1)?.last ?? 0;
-  if (holdings.held.some(({ first }) => first === top + 1))
-    return `it still lacks ${blocksText(wanted)}, and has taken nothing for ${timeoutMs / 1_000} s`;
-  return `it can check block ${top} only against block ${top + 1}, which both it and ${source.name} lack; restore a later source first`;
+/** Returns the block that a member needs before it can check the `wanted` ones, if it lacks that too. */
+function blockerOf({ held }: Holdings, wanted: readonly Blocks[]): number | undefined {
+  const above = (wanted.at(-1)?.last ?? 0) + 1;
+  return held.some(({ first }) => first === above) ? undefined : above;
+}
+
+/** Returns why a member takes nothing, once it has been idle for too long. */
+function stallOf(holdings: Holdings, wanted: readonly Blocks[], idleMs: number, job: Job): string | undefined {
+  const blocker = blockerOf(holdings, wanted);
+  if (idleMs <= (blocker === undefined ? job.timeoutMs : Math.min(job.timeoutMs, CONNECT_MS))) return undefined;
+  if (blocker === undefined) return `it still lacks ${blocksText(wanted)}, and takes nothing`;
+  const problem = `it can check block ${blocker - 1} only against block ${blocker}, which both it and ${job.source.name} lack`;
+  return `${problem}; restore a later source first, or wait until it has fetched that block`;
 }
 
 async function giveTo(replica: number, caller: Caller, job: Job, onLeft: (blocks: number) => void): Promise<Taken> {
@@ -105,9 +113,10 @@ async function giveTo(replica: number, caller: Caller, job: Job, onLeft: (blocks
       first ??= { left: sizeOf(lacked.wanted), refusals };
       unkept = lacked.unkept;
       if (sizeOf(lacked.wanted) < left) [left, progressedMs] = [sizeOf(lacked.wanted), Date.now()];
-      else if (isLate) return end("stalled", stalledText(answer.holdings, lacked.wanted, job));
       onLeft(left);
       if (left === 0) return end("complete");
+      const stall = stallOf(answer.holdings, lacked.wanted, Date.now() - progressedMs, job);
+      if (stall !== undefined) return end("stalled", stall);
       if (refusals > first.refusals) return end("refused", visible(answer.refused?.problem.slice(0, 300) ?? ""));
     }
     const packed = await packBlocks(read, answer?.requests ?? [], cluster.parameters);

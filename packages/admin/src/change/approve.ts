@@ -27,6 +27,7 @@ import { requireOwnRules } from "./own-rules.ts";
 import type { Plan, PlanStep } from "./plan-file.ts";
 import { reviewPlan, signingKeyOf, signPlan, type Signer } from "./sign.ts";
 
+const RUNBOOK = { runbook: "operate/approvals.md" };
 const EPOCH_POLL_MS = 100;
 /** An idle cluster needs up to a minute to fill the last blocks of its epoch. */
 const EPOCH_END_MS = 90_000;
@@ -39,6 +40,9 @@ export interface Approved {
   /** The epoch that the plan's last step begins. */
   readonly epoch: number;
   readonly complete: boolean;
+  /** The approvers that have signed a waiting plan, and how many must. */
+  readonly signed?: readonly string[];
+  readonly needed?: number;
   /** The IDs of the other plans that wait. Only one plan can begin an epoch. */
   readonly rivals: readonly string[];
   /** Present if too few members hold these blocks. The old homes may have the only copies. */
@@ -64,7 +68,10 @@ function standingIn(mailboxes: Mailboxes, epochs: Epochs, id: string, own: Plan 
     const refusing = mailboxes.failures.filter(({ code }) => code === "NOT_ALLOWED").length > epochs.current.cluster.f;
     if (!refusing) requireQuorumOf(mailboxes, epochs);
     const problem = `no replica has a plan ${id}${refusing ? " that this key may approve" : ""}`;
-    throw new AdminError("PLAN_INVALID", "invalid", `${problem}; \`status\` lists the plans that wait`, { id });
+    throw new AdminError("PLAN_INVALID", "invalid", `${problem}; \`status\` lists the plans that wait`, {
+      ...RUNBOOK,
+      id,
+    });
   }
   const withdrawn = confirmed(mailboxes, epochs, (answer) => answer.withdrawn);
   const standing = plan.map(
@@ -118,7 +125,8 @@ export async function standingOf(asking: Asking, wanted: Plan | string): Promise
         applied.flatMap((plan) => (plan.first <= epoch && epoch <= plan.last ? [plan.id] : [])),
       )[0];
     const end = endOf(standing.plan, epochs, winnerOf);
-    if (end?.data["fate"] === "lost") throw new AdminError("EPOCH_STALE", "refused", end.message, { ...end.data, id });
+    if (end?.data["fate"] === "lost")
+      throw new AdminError("EPOCH_STALE", "refused", end.message, { ...end.data, ...RUNBOOK, id });
     return standing;
   }
 }
@@ -138,11 +146,11 @@ function resultOf(plan: Plan, outcome: Approved["outcome"]): Approved {
 }
 
 /** Signs a plan that is open, and posts or applies it. */
-async function signOpen({ plan, withdrawn }: Standing, job: Approving): Promise<Approved> {
+async function signOpen({ plan, withdrawn, mailboxes: asked }: Standing, job: Approving): Promise<Approved> {
   const { epochs, key, connect } = job;
   if (withdrawn.includes(toHex(key.publicKey))) {
     const message = "this key has withdrawn its signature from the plan, and that is final; write a new plan";
-    throw new AdminError("CHANGE_WITHDRAWN", "signer", message);
+    throw new AdminError("CHANGE_WITHDRAWN", "refused", message, RUNBOOK);
   }
   await requireOwnRules(reviewPlan(epochs, plan), job);
   const signed = await signPlan(epochs.file, plan, { key });
@@ -155,13 +163,16 @@ async function signOpen({ plan, withdrawn }: Standing, job: Approving): Promise<
       if (!(error instanceof AdminError) || error.code !== "CHANGE_WITHDRAWN") throw error;
     }
   }
+  // A signature that has reached one mailbox counts, so none is sent if the post would fail anyway.
+  requireQuorumOf(asked, epochs, "Nothing was signed");
   const mailboxes = await postToAll(job, signed);
-  requireQuorumOf(mailboxes, epochs);
+  requireQuorumOf(mailboxes, epochs, "Some replicas may have your signature, and it counts until you withdraw it");
   const posted = standingIn(mailboxes, epochs, idOf(plan), signed);
   // Of two approvers who post at once, at least one sees both signatures.
   if (connect !== undefined && isComplete(posted.plan)) return apply(posted.plan, job, connect);
   if (isEnding(mailboxes, epochs)) throw new AdminError("CHANGE_PENDING", "refused", "a reconfiguration is decided");
-  return { ...resultOf(plan, "waiting"), complete: isComplete(posted.plan), rivals: posted.rivals };
+  const { complete, have, needed } = approvalsOfSteps(openSteps(posted.plan, epochs));
+  return { ...resultOf(plan, "waiting"), complete, signed: have, needed, rivals: posted.rivals };
 }
 
 /** Approves a plan from its `first` standing on. If another approver gets in between, it looks again. */

@@ -102,13 +102,17 @@ export function postToAll(asking: Asking, plan: Plan): Promise<Mailboxes> {
 const BY_FILE = "pass the plan's file from party to party with `cluster sign`, and then run `cluster apply`";
 
 /** Any two quorums share a correct replica, so a plan that one has stored is found by every other. @throws AdminError */
-export function requireQuorumOf({ answers, failures }: Mailboxes, { current: { quorums } }: Epochs): void {
+export function requireQuorumOf(
+  { answers, failures }: Mailboxes,
+  { current: { quorums } }: Epochs,
+  effect = "Nothing was changed",
+): void {
   if (answers.length >= quorums.strong) return;
   const old = failures.filter(isTooOld).map(({ replica }) => replica);
   const lines = failures.map(
     (one) => `\n  replica ${one.replica}: ${isTooOld(one) ? "its release, 0.6 or older, has no mailbox" : one.problem}`,
   );
-  const problem = `the mailboxes of ${quorums.strong} replicas are needed, but only ${answers.length} could be used`;
+  const problem = `the mailboxes of ${quorums.strong} replicas are needed, but only ${answers.length} could be used. ${effect}`;
   if (old.length > 0) {
     const message = `${problem}. Upgrade replica ${old.join(", ")}, or ${BY_FILE}${lines.join("")}`;
     throw new AdminError("PROGRAM_OLD", "version", message, { replicas: old });

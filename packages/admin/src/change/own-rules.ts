@@ -31,5 +31,8 @@ export async function requireOwnRules(steps: readonly OpenStep[], asking: Asking
   const found = own === undefined ? "has no file for that version" : `has a file with the hash ${own}`;
   const problem = `the plan names the rules file ${appHash} for version ${appVersion}, but your replica ${replica} ${found}`;
   const advice = "Build the agreed source with `narses build` into its folder of rules, and approve again";
-  throw new AdminError("APP_VERSION", "version", `nothing was signed, because ${problem}. ${advice}`, { replica });
+  throw new AdminError("APP_VERSION", "version", `nothing was signed, because ${problem}. ${advice}`, {
+    replica,
+    runbook: "operate/approvals.md",
+  });
 }

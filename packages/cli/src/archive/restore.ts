@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Epochs } from "@narses/client";
-import { seqNum } from "@narses/core";
+import { NarsesError, seqNum } from "@narses/core";
 import { followFile } from "@narses/host";
 import { readHomeFiles } from "@narses/host/internal";
 import { codecOf } from "@narses/mirror";
@@ -46,7 +46,11 @@ async function fromHome(home: string, dataDirectory: string, { file }: Epochs): 
       directory,
     });
   const codec = codecOf(file);
-  const store = await openBlockStore({ directory, codec, mustExist: true });
+  const store = await openBlockStore({ directory, codec, mustExist: true }).catch((error: unknown) => {
+    if (!(error instanceof NarsesError) || error.code !== "DATA_DIR_LOCKED") throw error;
+    const message = `${home} is in use, and a running replica gives its blocks to the others by itself`;
+    throw new CommandError(error.code, EXIT.setup, `${message}; otherwise stop it first`, { directory });
+  });
   const read = async (seq: number): Promise<Uint8Array> => {
     const block = await store.get(seqNum(seq));
     return block?.certificate === undefined ? new Uint8Array() : codec.encodeBlock(block);
@@ -73,8 +77,8 @@ function refuseFailures(replicas: readonly Taken[], source: string, { current }:
     throw new CommandError("ARCHIVE_INVALID", EXIT.unverified, `${problem}. ${advice}${lines}`, { replicas });
   }
   if (has("stalled") === 0 && has("complete") >= current.quorums.weak) return;
-  const message = `not all blocks of ${source} have arrived; the command goes on where it stopped${lines}`;
-  throw new CommandError("NOT_READY", EXIT.setup, message, { replicas });
+  const message = `not all blocks of ${source} have arrived. The members keep those that did${lines}`;
+  throw new CommandError("NOT_READY", EXIT.setup, message, { replicas, runbook: "operate/pruning-and-archives.md" });
 }
 
 export async function restore(context: CommandContext, from: string, flags: RestoreFlags): Promise<undefined> {

@@ -1,6 +1,6 @@
 /** `cluster approve` reviews a plan, signs it, and posts it for the other approvers. The last approval applies it. */
 import { createInterface } from "node:readline/promises";
-import { toHex } from "@narses/core";
+import { toHex, type ClusterConfig } from "@narses/core";
 import { Epochs, type AppClient } from "@narses/client";
 import {
   approvalsOfSteps,
@@ -38,23 +38,32 @@ async function confirm({ output, signal }: CommandContext): Promise<void> {
   const prompt = createInterface({ input: process.stdin, output: process.stderr, terminal: false });
   const ended = new Promise<string>((resolve) => prompt.once("close", () => resolve("")));
   const asked = prompt.question("Approve this plan? Type yes: ", { signal });
-  const answer = await Promise.race([asked, ended]).finally(() => prompt.close());
-  if (answer.trim().toLowerCase() !== "yes")
-    throw new CommandError(
-      "CHANGE_UNSIGNED",
-      EXIT.refused,
-      "you have not approved the plan, so nothing was signed",
-      {},
-    );
+  const answer = await Promise.race([asked, ended]).catch(() => "");
+  prompt.close();
+  if (answer.trim().toLowerCase() === "yes") return;
+  const problem = "you have not approved the plan, so nothing was signed";
+  if (signal.aborted) output.note(problem);
+  signal.throwIfAborted();
+  throw new CommandError("CHANGE_UNSIGNED", EXIT.refused, problem, { runbook: "operate/approvals.md" });
 }
 
-function outcomeText({ outcome, id, epoch, complete, rivals }: Approved, { name }: Product): string {
+/** A plan that names new administrators needs them beside the replicas. */
+function signerOptions(configurations: readonly ClusterConfig[]): readonly string[] {
+  const options = configurations.map(({ admins }) => (admins === undefined ? "--home HOME" : "--key FILE --dir DIR"));
+  return configurations[0]?.admins === undefined ? [...new Set(options)] : options.slice(0, 1);
+}
+
+function outcomeText(approved: Approved, { name }: Product, signers: readonly string[]): string {
+  const { outcome, id, epoch, complete, rivals, signed = [], needed } = approved;
   if (outcome === "applied") return `plan ${id} is applied, and epoch ${epoch} has begun`;
-  if (outcome === "already-applied") return `plan ${id} has already been applied, and has begun epoch ${epoch}`;
+  if (outcome === "already-applied")
+    return `plan ${id}, or one with the same changes, has already been applied, and has begun epoch ${epoch}`;
+  const count = `${signed.length} of ${needed} approvers have signed`;
   const state = complete
     ? "has all its signatures, but you have no client key that may order it. An approver who has one runs"
-    : "is waiting with your signature. The other approvers see it in `status`, and run";
-  return [...rivalLines(rivals), `the plan ${state}:\n  ${name} cluster approve ${id} --home HOME`].join("\n");
+    : `is waiting with your signature: ${count}. Those who must still sign run`;
+  const commands = signers.map((options) => `  ${name} cluster approve ${id} ${options}`);
+  return [...rivalLines(rivals), `the plan ${state}:`, ...commands].join("\n");
 }
 
 export async function approve(
@@ -93,7 +102,7 @@ export async function approve(
   };
   try {
     const approved = await approveFrom(standing, { ...asking, without, connect: submitter && connect });
-    output.result(approved, outcomeText(approved, product));
+    output.result(approved, outcomeText(approved, product, signerOptions(configurations)));
   } finally {
     await connection?.close();
   }
