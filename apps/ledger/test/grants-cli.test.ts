@@ -112,5 +112,11 @@ test("an import warns of the rows that its quota or their accounts rule out, and
   );
   expect(err).toMatch(/:3: .*quota.*\n.*:4: .*closed.*\n.*:5: .*another key/);
   expect(err).not.toContain("typo");
-  expect(await as("second", `import ${file}`)).toMatchObject({ exit: 4, applied: 1, refused: 3 });
+  const [dry, real] = [await as("second", `import ${file} --dry-run`), await as("second", `import ${file}`)];
+  expect([dry, real]).toMatchObject([
+    { exit: 4, applied: 0, refused: 3 },
+    { exit: 4, applied: 1, refused: 3 },
+  ]);
+  const codesOf = ({ rows }: typeof dry) => (rows as { code?: string }[]).map(({ code }) => code);
+  expect(codesOf(dry)).toEqual(codesOf(real));
 });

@@ -71,6 +71,12 @@ describe.runIf(hasPrograms("hledger"))("after three days of SEPA files, a new ke
     site.file("books.csv.rules", "fields date, account2, account1, amount, description\n");
   }, 900_000);
 
+  test("a table's row to the bank's own IBAN with a wrong digit opens no account", async () => {
+    const typo = accountOf("a", 2).replace(/2$/, "3");
+    site.file("a/typo.csv", `id,from,to,amount,asset\n1,${accountOf("a")},${typo},5.00,EUR\n`);
+    expect(JSON.stringify(await as("a", "import @a/typo.csv --batch-id typo", 7))).toContain("check digits");
+  });
+
   test.each(PARTIES)("bank %s pays no old file again, and hledger agrees with its statement", async (bank) => {
     expect(await as(bank, `import @${bank}/0.xml`)).toMatchObject({ applied: 0, replayed: ROWS });
     const lines = await statement(bank, `${accountOf(bank)} --archive @history`);

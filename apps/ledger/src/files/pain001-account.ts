@@ -1,4 +1,5 @@
 /** Turns the accounts of a pain.001 message into account ids. */
+import { isIban } from "../iban.ts";
 import { quoted } from "../csv/problem.ts";
 import { idFault } from "../csv/id-fault.ts";
 import type { Group } from "./pain001-document.ts";
@@ -16,13 +17,6 @@ export interface Account {
   readonly id: string;
   /** The IBAN or the number alone, which release 0.2 used as the id. */
   readonly number: string;
-}
-
-/** Returns whether the text is an IBAN with valid check digits. */
-function isIban(text: string): boolean {
-  if (!/^[A-Z]{2}\d{2}[A-Z0-9]{10,30}$/.test(text)) return false;
-  const digits = (text.slice(4) + text.slice(0, 4)).replace(/[A-Z]/g, (letter) => String(letter.charCodeAt(0) - 55));
-  return BigInt(digits) % 97n === 1n;
 }
 
 /** The elements that can identify a bank, in order of preference. */

@@ -3,6 +3,7 @@
  * executing the blocks again, so hledger compares two independent sources. The chain ends at a block that f + 1
  * replicas attested.
  */
+import { setImmediate as yieldToEventLoop } from "node:timers/promises";
 import {
   codecOf,
   fetchBlocks,
@@ -116,7 +117,9 @@ async function* blocksOf(
 ): AsyncGenerator<Uint8Array> {
   if (archive === undefined) return yield* fetchBlocks(client, { replica, first: 0, last });
   yield* fetchBlocks(client, { replica, first: 0, last: archive.first - 1 });
-  for (let seq = archive.first; seq <= Math.min(last, archive.last); seq++) yield archive.get(seq);
+  // An archive is read synchronously. Without a turn of the event loop, the replicas would drop the silent connection.
+  for (let seq = archive.first; seq <= Math.min(last, archive.last); seq++)
+    yield await yieldToEventLoop(archive.get(seq));
   yield* fetchBlocks(client, { replica, first: archive.last + 1, last });
 }
 

@@ -3,9 +3,12 @@ import { refusalOf } from "narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
+import { isMistypedIban } from "../iban.ts";
+import { ISSUANCE_PREFIX } from "../state-machine/accounts.ts";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import type { CreateAccount } from "../state-machine/operations.ts";
 import type { AccountAnswer } from "../state-machine/questions.ts";
+import type { RefusedPayment } from "./importer.ts";
 import { pipeline } from "./pipeline.ts";
 import { folded, isReformatted, SimilarIds, typosInFile } from "./similar.ts";
 
@@ -58,20 +61,29 @@ export async function existingOf(
   return existing;
 }
 
-/** Warns of the payments that the ledger will refuse because of the state of their accounts. */
+/** Returns the payments that the ledger will refuse because of the state of their accounts, in the order of its checks. */
 export function blockedPayments(
   payments: readonly Payment[],
   accounts: ReadonlyMap<string, AccountAnswer>,
+  opened: ReadonlySet<string>,
   publicKey: string,
-): readonly LineProblem[] {
-  return payments.flatMap(({ line, from, to }) => {
-    const payer = accounts.get(from);
-    const reason = [
-      payer !== undefined && payer.owner !== publicKey && `${from} belongs to another key`,
-      payer?.frozen === true && `${from} is frozen`,
-      ...[from, to].map((id) => accounts.get(id)?.closed === true && `${id} is closed`),
-    ].find((text) => text !== false);
-    return reason === undefined ? [] : [lineProblem(line, `account ${reason}, so the ledger will not pay this line`)];
+): readonly RefusedPayment[] {
+  // A journal's row with an issuance account becomes an issue or a redemption, which only the issuer's key can make.
+  const isIssuance = (id: string): boolean => id.startsWith(ISSUANCE_PREFIX);
+  const isUnknown = (id: string): boolean => !accounts.has(id) && !opened.has(id) && !isIssuance(id);
+  return payments.flatMap((payment) => {
+    const { from, to } = payment;
+    const [payer, payee] = [isIssuance(from) ? undefined : accounts.get(from), accounts.get(to)];
+    const refusal = (code: string, problem: string): readonly RefusedPayment[] => [
+      { payment, code, message: `account ${problem}` },
+    ];
+    if (isUnknown(from)) return refusal("ACCOUNT_UNKNOWN", `${from} does not exist`);
+    if (payer !== undefined && payer.owner !== publicKey)
+      return refusal("NOT_ALLOWED", `${from} belongs to another key`);
+    if (payer?.closed === true) return refusal("ACCOUNT_CLOSED", `${from} is closed`);
+    if (payer?.frozen === true) return refusal("ACCOUNT_FROZEN", `${from} is frozen`);
+    if (isUnknown(to)) return refusal("ACCOUNT_UNKNOWN", `${to} does not exist`);
+    return payee?.closed === true ? refusal("ACCOUNT_CLOSED", `${to} is closed`) : [];
   });
 }
 
@@ -90,6 +102,8 @@ export interface Opening {
   readonly rule: NewAccounts;
   /** Only these ids are compared, or another party could stop an import by opening a similar account. */
   readonly isOwn?: (id: string) => boolean;
+  /** Without a grant of IBANs, an id may have their form by chance, so wrong check digits cause only a warning. */
+  readonly usesIbans?: boolean;
 }
 
 /** Returns, by account id, the existing account that release 0.2 used for it when it left out the bank's code. */
@@ -115,7 +129,7 @@ interface Doubts {
 /** A file that one release has imported must keep importing, so a new kind of suspicion may only be a warning. */
 export async function doubtfulAccounts(
   ledger: LedgerClient,
-  { payments, accounts, existing, rule, isOwn = () => true }: Opening,
+  { payments, accounts, existing, rule, isOwn = () => true, usesIbans = false }: Opening,
 ): Promise<Doubts> {
   if (accounts.length === 0 || rule === "any") return { problems: [], warnings: [] };
   const payers = new Set(payments.map(({ from }) => from));
@@ -133,6 +147,7 @@ export async function doubtfulAccounts(
     const forbidden = rule === "none" || (rule === "payees" && payers.has(id));
     const number = numbers.get(id);
     const suspicion = [
+      isMistypedIban(id) && ", and the check digits of that IBAN are wrong, so this may be a typo.",
       number !== undefined && `, but there is ${number}, which lacks the bank's code and may be the same account.`,
       near !== undefined && `, but there is ${near}, so this may be a typo.`,
       twin !== undefined && `, and elsewhere the spelling is ${twin}, so this may be a typo.`,
@@ -144,6 +159,7 @@ export async function doubtfulAccounts(
     const isRefused =
       number !== undefined ||
       isReformatted(id) ||
+      (usesIbans && isMistypedIban(id)) ||
       (near !== undefined && knownWithPunctuation.find(id) !== undefined) ||
       (twin !== undefined && folded(twin) === folded(id));
     if (forbidden) problems.push(lineProblem(line, `${finding} --new-accounts ${rule} does not allow opening it`));

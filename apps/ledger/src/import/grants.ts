@@ -2,7 +2,7 @@
 import { refusalOf } from "narses/cli";
 import type { Connection } from "../cli/connection.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
-import { mayOpen, partyOfKey } from "../state-machine/names.ts";
+import { isIbanPrefix, mayOpen, partyOfKey } from "../state-machine/names.ts";
 import type { GrantsAnswer } from "../state-machine/questions.ts";
 import type { ImportPlan } from "./plan.ts";
 
@@ -22,11 +22,13 @@ interface Granted {
   readonly foreign: readonly LineProblem[];
   /** Returns whether an id lies under the party's prefixes. Without grants, every id does. */
   readonly isOwn: (id: string) => boolean;
+  /** True if the party's grants say that its accounts are IBANs. */
+  readonly usesIbans: boolean;
 }
 
 export async function withinGrants(connection: Connection, plan: ImportPlan, signal: AbortSignal): Promise<Granted> {
   const parties = plan.accounts.length === 0 ? [] : await partiesOf(connection, signal);
-  if (parties.length === 0) return { plan, foreign: [], isOwn: () => true };
+  if (parties.length === 0) return { plan, foreign: [], isOwn: () => true, usesIbans: false };
   const own = partyOfKey(parties, connection.publicKey);
   const isOwn = (id: string): boolean => mayOpen(own, id);
   const room = own === undefined ? 0 : Math.max(0, own.accountsMax - own.accounts);
@@ -41,5 +43,5 @@ export async function withinGrants(connection: Connection, plan: ImportPlan, sig
         lineProblem(line, `there is no account ${id}, and your party ${why(id)}, so its payments are refused`),
       ),
   );
-  return { plan: { ...plan, accounts }, foreign, isOwn };
+  return { plan: { ...plan, accounts }, foreign, isOwn, usesIbans: own?.prefixes.some(isIbanPrefix) === true };
 }

@@ -24,6 +24,8 @@ export interface Prepared {
   readonly plan: ImportPlan;
   /** The rows that are refused without being submitted. They are not part of the plan. */
   readonly refused: readonly RefusedPayment[];
+  /** The rows that the ledger will refuse, unless their accounts change first. They are still submitted. */
+  readonly blocked?: readonly RefusedPayment[];
   /** Accounts of the file that exist. */
   readonly existing: ReadonlySet<string>;
   /** If there are any problems, nothing may be submitted. */
@@ -88,16 +90,22 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
     { payments: payments.filter((payment) => !left.has(payment)) },
     { ...run, opening, existing, overdrafts },
   );
-  const { plan, foreign, isOwn } = await withinGrants(connection, whole, signal);
+  const { plan, foreign, isOwn, usesIbans } = await withinGrants(connection, whole, signal);
   const { problems, warnings } = await doubtfulAccounts(ledger, {
     payments: plan.payments,
     accounts: plan.accounts,
     existing: new Set(present.keys()),
     rule: newAccounts,
     isOwn,
+    usesIbans,
   });
-  const uncovered =
-    options.overdrafts === false ? uncoveredAccounts(needed, new Set(plan.accounts.map(({ id }) => id))) : [];
+  const opened = new Set(plan.accounts.map(({ id }) => id));
+  const blocked = blockedPayments(due, present, opened, connection.publicKey);
+  // The warnings about the grants already name the accounts that are not opened.
+  const unpayable = blocked
+    .filter(({ code }) => code !== "ACCOUNT_UNKNOWN")
+    .map(({ payment, message }) => lineProblem(payment.line, `${message}, so the ledger will not pay this line`));
+  const uncovered = options.overdrafts === false ? uncoveredAccounts(needed, opened) : [];
   const hasMemos = due.every(({ memo }) => memo === undefined) || (await allowsMemos(ledger, signal));
   const tooLong = hasMemos ? [] : due.filter(({ memo }) => textInMemo(memo) !== "");
   const all = [...problems, ...uncovered, ...tooLong.map(({ line }) => lineProblem(line, NEEDS_MEMO))];
@@ -106,7 +114,8 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
     plan: { ...plan, hasMemos, announcements },
     refused,
     existing,
-    warnings: [...foreign, ...warnings, ...blockedPayments(due, present, connection.publicKey)],
+    warnings: [...foreign, ...warnings, ...unpayable],
+    blocked,
     problems: all.sort((a, b) => a.line - b.line),
   };
 }

@@ -227,7 +227,8 @@ function dryRun(context: CommandContext, { file, prepared, preview }: Work): Exi
     .join(", ");
   const accounts = new Set(parsed.payments.flatMap(({ from, to }) => [from, to])).size;
   const what = `${plural(parsed.payments.length, "payment")} between ${plural(accounts, "account")}, ${total}`;
-  const refused = prepared.refused.map(({ payment, code, message }) => ({
+  const refusals = [...prepared.refused, ...(prepared.blocked ?? [])].sort((a, b) => a.payment.line - b.payment.line);
+  const refused = refusals.map(({ payment, code, message }) => ({
     line: payment.line,
     id: payment.id,
     code,
@@ -249,7 +250,7 @@ function dryRun(context: CommandContext, { file, prepared, preview }: Work): Exi
       ...preview,
       refused: refused.length,
       refusals: refused.slice(0, PROBLEMS_SHOWN_MAX),
-      rows: resultsOf(prepared, prepared.refused),
+      rows: resultsOf(prepared, refusals),
     },
     [
       `${visible(basename(file))}: ${what}; ${verdict}, nothing was applied (--dry-run)`,
