@@ -47,7 +47,7 @@ test.each(["open", "listed"] as const)(
     await site.expectOutput(
       "cluster withdraw @plan --home @old/replica-2 --dir @old",
       EXIT.refused,
-      /nobody can apply it/,
+      /has already been applied/,
     );
     await site.ok("verify chain --dir @old --app @app.mjs");
   },

@@ -16,7 +16,8 @@ export function endOf(
   if (fate.state === "open") return undefined;
   if (fate.state === "applied") {
     const { epoch } = (plan.at(-1) ?? plan[0]).next;
-    return { message: `${name} has already been applied, and has begun epoch ${epoch}`, data: { fate: "applied" } };
+    const message = `${name}, or a plan with the same changes, has already been applied, and has begun epoch ${epoch}`;
+    return { message, data: { fate: "applied" } };
   }
   const epoch = plan[0].next.epoch + fate.step;
   const [before, after] = [epochs.of(epoch - 1)?.cluster, epochs.of(epoch)?.cluster];
