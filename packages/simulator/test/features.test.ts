@@ -70,17 +70,35 @@ describe("a run with features", () => {
   });
 
   test.each(["listed", "application"] as const)("switches all of them on and off, with reads: %s", async (reads) => {
+    // Parties would replace the choice of readers, so they have their own test.
+    const all = FEATURES.filter((feature) => feature !== "parties");
     const { outcome, detail, coverage } = await runPlan(
-      planOf([["mirrors", "pruning"], FEATURES, ["mirrors", "upgrade", "split pages"]], reads),
+      planOf([["mirrors", "pruning"], all, ["mirrors", "upgrade", "split pages"]], reads),
       "replica",
     );
     expect(outcome, detail).toBe("ok");
     const missing = missingFeatures(coverage, { seeds: Infinity, depth: "replica", options: { drawsFeatures: true } });
     expect(
       missing.filter(
-        (id) => ![...AUDITED, "leases", "work budget", "idempotency keys"].some((feature) => id.includes(feature)),
+        (id) =>
+          ![...AUDITED, "leases", "work budget", "idempotency keys", "parties"].some((feature) => id.includes(feature)),
       ),
     ).toEqual([]);
+  });
+
+  test("switches parties on and off, and refuses a removed visitor in a block", async () => {
+    // A visitor reaches a block only if it loses its party on the way, so not every seed shows that.
+    const unseen = new Set(["feature: parties, switched on", "feature: parties, switched off"]);
+    const { features } = planOf([["mirrors"], ["mirrors", "parties"], ["mirrors"]], "listed");
+    for (let seed = 1; seed <= 20 && unseen.size > 0; seed++) {
+      const parameters = { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 };
+      const options = { seed, n: 4, faults: "network", changes: 2, mirrors: 1, chaosMs: 8_000, parameters } as const;
+      const plan = { ...planRun(options), clockSkewMaxMs: 1_000, ...(features && { features }) };
+      const { outcome, detail, coverage } = await runPlan(plan, "replica");
+      expect(outcome, detail).toBe("ok");
+      for (const id of unseen) if ((coverage[id] ?? 0) > 0) unseen.delete(id);
+    }
+    expect([...unseen]).toEqual([]);
   });
 
   test.each(["pbft", "raft"] as const)(
