@@ -11,6 +11,7 @@ import {
   type OrderedStore,
   type StateMachine,
 } from "narses";
+import { signingKeyFromSeed } from "narses/client";
 import { clientId, requestId, seqNum, type Hasher } from "narses/protocol";
 import { createLedger, type Ledger } from "../src/state-machine/machine.ts";
 import { RULES } from "../src/state-machine/rules.ts";
@@ -24,7 +25,10 @@ export const hasher: Hasher = {
   },
 };
 
-const keyOf = (name: string): Uint8Array => hasher.sha256(Buffer.from(name));
+/** Only a name that begins with "new" has a private key, because a key that a manager adds must sign. */
+export const signingKeyOf = (name: string) => signingKeyFromSeed(hasher.sha256(Buffer.from(name)));
+const keyOf = (name: string): Uint8Array =>
+  name.startsWith("new") ? signingKeyOf(name).publicKey : hasher.sha256(Buffer.from(name));
 export const publicKeyOf = (name: string): string => Buffer.from(keyOf(name)).toString("hex");
 
 export type Outcome =
@@ -136,6 +140,12 @@ export class LedgerOnABench {
       seq: seqNum(this.seq),
       version: this.version,
     });
+  }
+
+  /** Raises the application version, as a reconfiguration does. */
+  upgrade(version: number): void {
+    this.machine.upgrade?.(this.store(), version);
+    this.version = version;
   }
 
   balance(id: string, asset: string): string {

@@ -41,7 +41,7 @@ function pickerOf(seed: number): Pick {
     choices[Buffer.from(hasher.sha256(Buffer.from(`${seed} ${draws++}`))).readUInt32BE() % choices.length] as T;
 }
 
-/** The type makes a new operation fail to compile until it is drawn. Rules 4 and 5 have their own tests. */
+/** The type makes a new operation fail to compile until it is drawn. Rules 4 to 6 have their own tests. */
 function drawOperation(pick: Pick, idempotencyKey: string): object {
   const id = pick(["a", "b", "d", "x", "issuance.EUR"]);
   const who = pick([...HONEST, ...OWN_KEYS]);
@@ -60,7 +60,7 @@ function drawOperation(pick: Pick, idempotencyKey: string): object {
   };
   const wrapped = pick(Object.values(ofAdmins));
   const all: Record<
-    Exclude<LedgerOperation["type"], "account.close" | "grants.set" | "strict.set" | "run.begin">,
+    Exclude<LedgerOperation["type"], "account.close" | "grants.set" | "strict.set" | "run.begin" | "keys.change">,
     object
   > = {
     ...ofAdmins,

@@ -138,6 +138,7 @@ const account = z.object({
   frozen: z.literal(true).optional(),
   closed: z.literal(true).optional(),
   formerOwners: z.array(hash).readonly().optional(),
+  party: z.string().optional(),
 });
 const successor = z.object({ issuer: hash, at: count });
 const asset = z.object({

@@ -3,6 +3,7 @@ import type { ApplyContext, AppStore } from "narses/client";
 import { formatMinor } from "../amount.ts";
 import {
   isAdmin,
+  requireActive,
   requireAdmin,
   requireIssuer,
   requireNotClosed,
@@ -84,6 +85,7 @@ export function createAccount(
       { field: "owner" },
     );
   if (owner !== caller.publicKey) requireAdmin(store, caller, "open an account for another key");
+  else if (caller.approved !== true) requireActive(caller);
   if (op.id.startsWith(ISSUANCE_PREFIX))
     refuse("ACCOUNT_RESERVED", `id: names that start with ${ISSUANCE_PREFIX} belong to assets; choose another`, {
       field: "id",
@@ -110,7 +112,7 @@ export function createAccount(
       { field: "id", account: op.id },
     );
   }
-  const party = caller.hasFourthRules === true ? admitAccount(store, op.id, owner) : undefined;
+  const party = caller.hasFourthRules === true ? admitAccount(store, caller, op.id, owner) : undefined;
   addAccount(store, {
     id: op.id,
     owner,
@@ -134,7 +136,7 @@ export function createAccount(
 /** The record stays, so that a late payment cannot reach a new account of the same id. */
 export function closeAccount({ id }: CloseAccount, caller: Caller, store: AppStore): AccountClosed {
   const account = requireAccount(store, id, "id");
-  requireOwner(caller, account, "id");
+  requireOwner(store, caller, account, "id");
   if (account.closed === true) return { replayed: true, id };
   requireNotFrozen(account, "id");
   const asset = Object.keys({ ...account.balances, ...account.reserved }).find(

@@ -1,9 +1,10 @@
 /** Identifies the submitter of an operation and checks its rights. Rights come from the signing key alone. */
 import { toHex, type ApplyContext, type AppReader } from "narses/client";
 import type { Role } from "./operations.ts";
+import { partyKeyOf, standingOf, type Standing } from "./party-keys.ts";
 import { approvalsOf, memberOf, type Account, type Asset } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { hasFourthRules } from "./rules.ts";
+import { hasFourthRules, hasSixthRules } from "./rules.ts";
 
 export interface Caller {
   readonly publicKey: string;
@@ -12,9 +13,15 @@ export interface Caller {
   readonly roles: readonly Role[];
   /** Set when the caller acts under rules 4. */
   readonly hasFourthRules?: boolean;
+  /** Set when the caller acts under rules 6. */
+  readonly hasSixthRules?: boolean;
+  /** Rules 6: what the key may do for its party, if it has one. */
+  readonly standing?: Standing | undefined;
   /** Set when the required number of admins have approved the operation. */
   readonly approved?: true;
 }
+
+export type RulesInForce = Pick<Caller, "hasFourthRules" | "hasSixthRules">;
 
 const short = (publicKey: string): string => `${publicKey.slice(0, 16)}…`;
 
@@ -28,7 +35,27 @@ export function callerOf(
     refuse("NOT_A_MEMBER", `key ${short(publicKey)} is not a member of this ledger; ask an admin to add it`, {
       publicKey,
     });
-  return { publicKey, client: context.client, roles, hasFourthRules: hasFourthRules(context) };
+  const isSixth = hasSixthRules(context);
+  return {
+    publicKey,
+    client: context.client,
+    roles,
+    hasFourthRules: hasFourthRules(context),
+    hasSixthRules: isSixth,
+    standing: isSixth ? standingOf(context.store, publicKey) : undefined,
+  };
+}
+
+/** Returns whether the caller has the rights that an account or a reservation gives to `key`. */
+export function actsFor(store: AppReader, { publicKey, standing }: Caller, key: string): boolean {
+  if (standing?.isActive === false) return false;
+  return key === publicKey || (standing?.isManaged === true && partyKeyOf(store, key)?.party === standing.party);
+}
+
+export function requireActive({ publicKey, standing }: Caller): void {
+  if (standing?.isActive !== false) return;
+  const problem = `key ${short(publicKey)} no longer acts for party ${JSON.stringify(standing.party)}`;
+  refuse("NOT_ALLOWED", `${problem}; use a key that narses-ledger grants show lists`, { publicKey });
 }
 
 export const isAdmin = (caller: Caller): boolean => caller.roles.includes("admin");
@@ -62,13 +89,14 @@ export function requireIssuer(caller: Caller, asset: Asset, action: string): voi
   }
 }
 
-export function requireOwner(caller: Caller, account: Account, field: string): void {
+export function requireOwner(store: AppReader, caller: Caller, account: Account, field: string): void {
   if (account.kind === "issuance")
     refuse("ACCOUNT_RESERVED", `${field}: ${account.id} is an issuance account; only issue and redeem post to it`, {
       field,
       account: account.id,
     });
-  if (account.owner !== caller.publicKey) {
+  requireActive(caller);
+  if (!actsFor(store, caller, account.owner)) {
     refuse(
       "NOT_ALLOWED",
       `${field}: account ${account.id} belongs to key ${short(account.owner)}, not ${short(caller.publicKey)}; use the owner's key file`,

@@ -129,7 +129,7 @@ export function decide(
   const own = caller.publicKey;
   if (operation.type === "admins.set") within("operation", () => checkAdmins(operation));
   if (operation.type === "grants.set") {
-    within("operation", () => checkGrants(operation.parties));
+    within("operation", () => checkGrants(store, operation.parties, context.version));
     requireCurrentPlan(operation, store);
   }
   const open = openApprovals(context);

@@ -68,17 +68,23 @@ export const prefix: z.ZodString = text(
   new RegExp(`${ACCOUNT_ID_PATTERN.source}|${IBAN_PREFIX_PATTERN.source}`),
 );
 
-export function partiesWith(prefixSchema: z.ZodString): z.ZodType<readonly Party[]> {
+export const signature: z.ZodString = text("must be a signature: 128 lower-case hex digits", /^[0-9a-f]{128}$/);
+
+export function partiesWith(
+  prefixSchema: z.ZodString,
+  { hasManagers = false }: { readonly hasManagers?: boolean } = {},
+): z.ZodType<readonly Party[]> {
   const party = z.strictObject(
     {
       name,
       keys: listOf(publicKey, GRANT_ENTRIES_MAX),
       prefixes: listOf(prefixSchema, GRANT_ENTRIES_MAX),
       accountsMax: integer(0, ACCOUNTS_MAX),
+      ...(hasManagers && { manager: publicKey.optional() }),
     },
     { error: "must be a party: name, keys, prefixes, accountsMax" },
   );
-  return listOf(party, GRANT_ENTRIES_MAX);
+  return listOf(party as z.ZodType<Party>, GRANT_ENTRIES_MAX);
 }
-export const parties: z.ZodType<readonly Party[]> = partiesWith(prefix);
+export const parties: z.ZodType<readonly Party[]> = partiesWith(prefix, { hasManagers: true });
 export const revision: z.ZodNumber = integer(0, Number.MAX_SAFE_INTEGER);

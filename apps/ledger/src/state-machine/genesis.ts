@@ -61,8 +61,8 @@ const roles = z.array(z.enum(ROLES, { error: `must be one of ${ROLES.join(", ")}
 });
 
 const SCHEMA: z.ZodType<LedgerGenesis> = z.strictObject({
-  ledger: z.literal([1, 2, 3, 4, RULES], {
-    error: `must be 1, 2, 3, 4 or ${RULES}, the rules that this ledger begins with`,
+  ledger: z.literal([1, 2, 3, 4, 5, RULES], {
+    error: `must be 1, 2, 3, 4, 5 or ${RULES}, the rules that this ledger begins with`,
   }),
   members: z
     .array(z.strictObject({ publicKey, name: name.optional(), roles }), { error: "must be a list" })
@@ -108,7 +108,9 @@ export function readGenesis(data: unknown): LedgerGenesis {
   if (genesis.strict === true && genesis.ledger < 5) throw invalid("strict", "needs the rules 5 or later");
   if (genesis.parties?.some(({ prefixes }) => prefixes.some(isIbanPrefix)) && genesis.ledger < 5)
     throw invalid("parties", "needs the rules 5 or later for a prefix of IBANs");
-  const problem = grantsProblem(genesis.parties ?? []);
+  if (genesis.parties?.some(({ manager }) => manager !== undefined) && genesis.ledger < 6)
+    throw invalid("parties", "needs the rules 6 or later for a manager");
+  const problem = grantsProblem(genesis.parties ?? [], genesis.ledger);
   if (problem !== undefined) throw invalid("parties", `must not ${problem}`);
   return genesis;
 }
@@ -122,18 +124,22 @@ function fill(genesis: LedgerGenesis, store: AppStore, digestOf: PayloadDigest):
   for (const member of members) {
     if (memberOf(store, member.publicKey) !== undefined)
       throw invalid("members", `names key ${member.publicKey} twice`);
-    addMember(store, {
-      publicKey: member.publicKey,
-      roles: ROLES.filter((role) => member.roles.includes(role)),
-      name: member.name ?? "",
-    });
+    addMember(
+      store,
+      { hasSixthRules: genesis.ledger >= 6 },
+      {
+        publicKey: member.publicKey,
+        roles: ROLES.filter((role) => member.roles.includes(role)),
+        name: member.name ?? "",
+      },
+    );
   }
   if (genesis.approvals !== undefined) putApprovals(store, { needed: genesis.approvals, pending: [] });
   if (genesis.ledger >= 3 && (genesis.approvals ?? 1) > 1) {
     const keys = members.filter(({ roles }) => roles.includes("admin")).map((member) => member.publicKey);
     putAdminList(store, { keys, named: keys.length });
   }
-  if (genesis.ledger >= 4) storeGrants(store, genesis.parties ?? []);
+  if (genesis.ledger >= 4) storeGrants(store, genesis.parties ?? [], genesis.ledger);
   if (genesis.ledger >= 5) putStrict(store, genesis.strict === true && { seq: 0, time: 0 });
   for (const asset of genesis.assets) {
     if (assetOf(store, asset.code) !== undefined) throw invalid("assets", `names ${asset.code} twice`);

@@ -1,7 +1,7 @@
 /** The admin operations that manage members and assets. */
 import type { AppStore } from "narses/client";
 import { addAccount, ISSUANCE_PREFIX } from "./accounts.ts";
-import { requireAdmin, type Caller } from "./caller.ts";
+import { requireAdmin, type Caller, type RulesInForce } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { ASSETS_MAX, MEMBERS_MAX } from "./limits.ts";
 import { ROLES, type CreateAsset, type SetMember } from "./operations.ts";
@@ -17,6 +17,7 @@ import {
   putMember,
   putNewAsset,
   type Asset,
+  type Member,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
 
@@ -84,21 +85,28 @@ export function createAsset(op: CreateAsset, caller: Caller, store: AppStore, di
 export function setMember(op: SetMember, caller: Caller, store: AppStore): MemberSet {
   requireAdmin(store, caller, "change members");
   const roles = ROLES.filter((role) => op.roles.includes(role)); // canonical order, no duplicates
-  addMember(store, { publicKey: op.publicKey, roles, ...(op.name === undefined ? {} : { name: op.name }) });
+  addMember(store, caller, { publicKey: op.publicKey, roles, ...(op.name === undefined ? {} : { name: op.name }) });
   return { publicKey: op.publicKey, roles };
+}
+
+/** Returns whether a key counts against the limit of members. Before rules 6, it keeps its place without a role too. */
+export function takesPlace(member: Pick<Member, "roles" | "isAdded"> | undefined, rules: RulesInForce): boolean {
+  if (member === undefined) return false;
+  return rules.hasSixthRules !== true || (member.roles.length > 0 && member.isAdded !== true);
 }
 
 /** Adds or updates a member. If `name` is omitted, the member keeps its name. Genesis also uses this function. */
 export function addMember(
   store: AppStore,
+  rules: RulesInForce,
   member: { readonly publicKey: string; readonly name?: string; readonly roles: MemberRoles },
 ): void {
   const before = memberOf(store, member.publicKey);
   const counters = countersOf(store);
-  const members = counters.members + (before === undefined ? 1 : 0);
+  const members = counters.members + Number(takesPlace(member, rules)) - Number(takesPlace(before, rules));
   const admins =
     counters.admins + Number(member.roles.includes("admin")) - Number(before?.roles.includes("admin") ?? false);
-  if (before === undefined && members > MEMBERS_MAX)
+  if (members > counters.members && members > MEMBERS_MAX)
     refuse("LIMIT_REACHED", `the ledger has its ${MEMBERS_MAX} members`, { field: "publicKey" });
   if (admins === 0)
     refuse("LAST_ADMIN", "roles: this key is the last admin; make another one first", { field: "roles" });

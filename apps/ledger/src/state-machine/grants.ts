@@ -3,11 +3,12 @@
  * and within its quota. A key hands an account or an asset only to another key of its party, so nobody is handed a debt.
  */
 import type { AppReader, AppStore, OperationContext } from "narses/client";
-import { requireAdmin, type Caller } from "./caller.ts";
+import { requireAdmin, type Caller, type RulesInForce } from "./caller.ts";
 import { GRANTS_LENGTH_MAX } from "./limits.ts";
 import { isSettled } from "./matters.ts";
 import { claimantOf, grantOf, grantsProblem, holderOfName, mayOpen, partyOfKey } from "./names.ts";
 import type { Party, SetGrants } from "./operations.ts";
+import { partyKeyOf, partyOfActiveKey, recordKeys, requireOwnKeys } from "./party-keys.ts";
 import {
   grantsOf,
   grantsRevision,
@@ -16,23 +17,26 @@ import {
   putGrantsRevision,
   putOpened,
   type Account,
+  type Grant,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { hasFifthRules } from "./rules.ts";
+import { hasFifthRules, hasSixthRules } from "./rules.ts";
 
 export interface GrantsSet {
   /** The names of the parties. */
   readonly parties: readonly string[];
 }
 
-export function checkGrants(parties: readonly Party[]): void {
+export function checkGrants(store: AppReader, parties: readonly Party[], version: number): void {
   const isTooLong = JSON.stringify(parties).length > GRANTS_LENGTH_MAX;
-  const problem = isTooLong ? `have more than ${GRANTS_LENGTH_MAX} characters` : grantsProblem(parties);
+  const problem = isTooLong ? `have more than ${GRANTS_LENGTH_MAX} characters` : grantsProblem(parties, version);
   if (problem !== undefined) refuse("OPERATION_INVALID", `parties: the grants ${problem}`, { field: "parties" });
+  if (hasSixthRules({ version })) requireOwnKeys(store, parties);
 }
 
-export function storeGrants(store: AppStore, parties: readonly Party[]): void {
-  checkGrants(parties);
+export function storeGrants(store: AppStore, parties: readonly Party[], version: number): void {
+  checkGrants(store, parties, version);
+  if (hasSixthRules({ version })) recordKeys(store, grantsOf(store), parties);
   putGrants(store, parties.map(grantOf));
 }
 
@@ -49,15 +53,19 @@ export function setGrants(op: SetGrants, caller: Caller, context: OperationConte
   requireCurrentPlan(op, store);
   requireAdmin(store, caller, "change the grants");
   if (hasFifthRules(context) && !isSettled(op, store)) putGrantsRevision(store, grantsRevision(store) + 1);
-  storeGrants(store, parties);
+  storeGrants(store, parties, context.version);
   return { parties: parties.map(({ name }) => name) };
 }
 
+/** Returns the party for which a key may take an account. */
+const partyFor = (store: AppReader, rules: RulesInForce, grants: readonly Grant[], key: string): Grant | undefined =>
+  rules.hasSixthRules === true ? partyOfActiveKey(store, key) : partyOfKey(grants, key);
+
 /** Counts a new account against the quota of its owner's party, and returns that party. Without grants there is none. */
-export function admitAccount(store: AppStore, id: string, owner: string): string | undefined {
+export function admitAccount(store: AppStore, rules: RulesInForce, id: string, owner: string): string | undefined {
   const grants = grantsOf(store);
   if (grants.length === 0) return undefined;
-  const party = partyOfKey(grants, owner);
+  const party = partyFor(store, rules, grants, owner);
   if (party === undefined || !mayOpen(party, id)) {
     const why =
       party === undefined
@@ -79,15 +87,20 @@ export function admitAccount(store: AppStore, id: string, owner: string): string
 }
 
 /** Returns whether a key may hand an account or an asset to another key without the admins. */
-export function isWithinParty(store: AppReader, from: string, to: string): boolean {
+export function isWithinParty(store: AppReader, rules: RulesInForce, from: string, to: string): boolean {
   const grants = grantsOf(store);
-  return grants.length === 0 || partyOfKey(grants, from)?.keys.includes(to) === true;
+  if (grants.length === 0) return true;
+  const party = partyFor(store, rules, grants, to);
+  return party?.manager === undefined
+    ? party?.keys.includes(from) === true
+    : partyKeyOf(store, from)?.party === party.name;
 }
 
 /** Not even the admins may give an account under one party's prefix to another, unless they change the grants. */
-export function requireFitOwner(store: AppReader, id: string, owner: string): void {
-  const holder = holderOfName(grantsOf(store), id);
-  if (holder === undefined || holder.keys.includes(owner)) return;
+export function requireFitOwner(store: AppReader, rules: RulesInForce, id: string, owner: string): void {
+  const grants = grantsOf(store);
+  const holder = holderOfName(grants, id);
+  if (holder === undefined || partyFor(store, rules, grants, owner)?.name === holder.name) return;
   const problem = `account ${id} lies under a prefix of party ${JSON.stringify(holder.name)}`;
   refuse("NOT_ALLOWED", `owner: ${problem}; add key ${owner.slice(0, 16)}… to its grants first`, {
     field: "owner",
@@ -97,7 +110,7 @@ export function requireFitOwner(store: AppReader, id: string, owner: string): vo
 
 /** A payment to such an account was meant for the party of the prefix, and would reach another. */
 export function requireUndisputed(store: AppReader, account: Account): void {
-  const claimant = claimantOf(grantsOf(store), account);
+  const claimant = claimantOf(grantsOf(store), account, (key) => partyKeyOf(store, key)?.party);
   if (claimant === undefined) return;
   const problem = `account ${account.id} lies under a prefix of party ${JSON.stringify(claimant.name)}, but another key owns it`;
   refuse("ACCOUNT_DISPUTED", `to: ${problem}; the admins must give it to that party first`, {

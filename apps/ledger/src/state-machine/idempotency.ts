@@ -2,6 +2,7 @@
 import type { AppStore } from "narses/client";
 import type { Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
+import { partyIdOf } from "./party-keys.ts";
 import { accountOf, usedKeyOf, type UsedKey } from "./records.ts";
 import { refuse } from "./refuse.ts";
 
@@ -12,13 +13,29 @@ interface Wanted {
   readonly payer: string;
 }
 
+/** Returns the id under which the caller's new idempotency keys are kept. A party with a manager has one for all. */
+export const keeperOf = ({ client, standing }: Caller, digestOf: PayloadDigest): string =>
+  standing?.isManaged === true ? partyIdOf(standing.party, digestOf) : client;
+
+/** Returns the ids under which other keys may have recorded a payment from this account. */
+function formerKeepers(store: AppStore, caller: Caller, payer: string, digestOf: PayloadDigest): readonly string[] {
+  const account = accountOf(store, payer);
+  const { formerOwners = [] } = account ?? {};
+  const { standing, client } = caller;
+  if (standing === undefined || account === undefined) return formerOwners;
+  // The party may have got or lost its manager since that payment.
+  const own = standing.isManaged ? [client, digestOf.clientOf(account.owner)] : [partyIdOf(standing.party, digestOf)];
+  return [...new Set([...own, ...formerOwners])];
+}
+
 /** Another payload is no conflict here, because a former owner could then block the keys of future payments. */
 function useByFormerOwner(
   store: AppStore,
+  caller: Caller,
   { idempotencyKey, payload, payer }: Wanted,
   digestOf: PayloadDigest,
 ): UsedKey | undefined {
-  for (const client of accountOf(store, payer)?.formerOwners ?? []) {
+  for (const client of formerKeepers(store, caller, payer, digestOf)) {
     const used = usedKeyOf(store, client, idempotencyKey);
     if (used !== undefined && digestOf.equal(used.payload, payload)) return used;
   }
@@ -37,8 +54,9 @@ export function earlierUse(
   digestOf: PayloadDigest,
 ): UsedKey | undefined {
   const { idempotencyKey, payload } = wanted;
-  const used = usedKeyOf(store, caller.client, idempotencyKey);
-  if (used === undefined) return caller.hasFourthRules === true ? useByFormerOwner(store, wanted, digestOf) : undefined;
+  const used = usedKeyOf(store, keeperOf(caller, digestOf), idempotencyKey);
+  if (used === undefined)
+    return caller.hasFourthRules === true ? useByFormerOwner(store, caller, wanted, digestOf) : undefined;
   if (digestOf.equal(used.payload, payload)) return used;
   refuse(
     "IDEMPOTENCY_CONFLICT",

@@ -5,12 +5,21 @@
  * cannot replace one at once. The replacement takes effect after a notice period, during which the issuer can object.
  */
 import type { AppStore, OperationContext } from "narses/client";
-import { isAdmin, requireAdmin, requireOwner, requireNotFrozen, type Caller } from "./caller.ts";
+import {
+  actsFor,
+  isAdmin,
+  requireAdmin,
+  requireOwner,
+  requireNotFrozen,
+  type Caller,
+  type RulesInForce,
+} from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { isWithinParty, requireFitOwner } from "./grants.ts";
 import { FORMER_OWNERS_MAX, ISSUER_NOTICE_MS } from "./limits.ts";
 import { dropApprovals } from "./matters.ts";
 import type { SetIssuer, SetOwner } from "./operations.ts";
+import { partyIdOf, partyKeyOf } from "./party-keys.ts";
 import { issuanceOf } from "./posting.ts";
 import {
   assetCodes,
@@ -24,7 +33,7 @@ import {
   type Successor,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { hasFourthRules, rulesOf } from "./rules.ts";
+import { hasFourthRules, hasSixthRules, rulesOf } from "./rules.ts";
 
 export interface OwnerSet {
   readonly replayed: boolean;
@@ -48,16 +57,24 @@ export interface IssuerDue {
 }
 
 /** Under rules 4 an account remembers its former owners, so that their payments are not made again. */
-function withOwner(account: Account, owner: string, digestOf: PayloadDigest | undefined): Account {
-  if (digestOf === undefined || owner === account.owner) return { ...account, owner };
-  const last = digestOf.clientOf(account.owner);
-  const earlier = (account.formerOwners ?? []).filter((client) => client !== last);
-  return { ...account, owner, formerOwners: [...earlier, last].slice(-FORMER_OWNERS_MAX) };
+function withOwner(
+  store: AppStore,
+  rules: RulesInForce,
+  account: Account,
+  owner: string,
+  digestOf: PayloadDigest,
+): Account {
+  if (rules.hasFourthRules !== true || owner === account.owner) return { ...account, owner };
+  const party = rules.hasSixthRules === true ? partyKeyOf(store, account.owner)?.party : undefined;
+  const leavesParty = party !== undefined && partyKeyOf(store, owner)?.party !== party;
+  const last = [...(leavesParty ? [partyIdOf(party, digestOf)] : []), digestOf.clientOf(account.owner)];
+  const earlier = (account.formerOwners ?? []).filter((client) => !last.includes(client));
+  return { ...account, owner, formerOwners: [...earlier, ...last].slice(-FORMER_OWNERS_MAX) };
 }
 
 /** Returns why the owner of an account, or the issuer of an asset, needs the admins to hand it to this key. */
-function obstacleToHandingOn(store: AppStore, account: Account, key: string): string | undefined {
-  if (key === account.owner || isWithinParty(store, account.owner, key)) return undefined;
+function obstacleToHandingOn(store: AppStore, caller: Caller, account: Account, key: string): string | undefined {
+  if (key === account.owner || isWithinParty(store, caller, account.owner, key)) return undefined;
   return `key ${key.slice(0, 16)}… does not belong to the same party`;
 }
 
@@ -71,20 +88,22 @@ export function setOwner(op: SetOwner, caller: Caller, store: AppStore, digestOf
   // account.
   if (account.owner === op.owner && account.kind === "customer") return { replayed: true, id: op.id, owner: op.owner };
   const isFourth = caller.hasFourthRules === true;
-  const isOwn = account.owner === caller.publicKey && account.frozen !== true;
+  const isOwn = actsFor(store, caller, account.owner) && account.frozen !== true;
   const obstacle =
-    isOwn && isFourth && account.kind === "customer" ? obstacleToHandingOn(store, account, op.owner) : undefined;
+    isOwn && isFourth && account.kind === "customer"
+      ? obstacleToHandingOn(store, caller, account, op.owner)
+      : undefined;
   if (obstacle !== undefined && !isAdmin(caller)) refuseHandingOn("owner", obstacle);
   const mayHandOn = isOwn && obstacle === undefined;
   if (account.kind === "issuance" || (!mayHandOn && !isAdmin(caller))) {
-    requireOwner(caller, account, "id");
+    requireOwner(store, caller, account, "id");
     requireNotFrozen(account, "id");
   }
   if (!mayHandOn) requireAdmin(store, caller, "give an account to another key");
-  if (isFourth) requireFitOwner(store, op.id, op.owner);
+  if (isFourth) requireFitOwner(store, caller, op.id, op.owner);
   const isRecovery = isFourth && (!mayHandOn || caller.approved === true);
   const recovery = isRecovery && { recoveredAfter: reservationCount(store) };
-  putAccount(store, { ...withOwner(account, op.owner, isFourth ? digestOf : undefined), ...recovery });
+  putAccount(store, { ...withOwner(store, caller, account, op.owner, digestOf), ...recovery });
   dropApprovals(store, (pending) => pending.type === op.type && pending.id === op.id && pending.owner === op.owner);
   return { replayed: false, id: op.id, owner: op.owner };
 }
@@ -99,7 +118,8 @@ function replaceIssuer(
 ): void {
   const { store } = context;
   putAsset(store, { ...asset, issuer });
-  putAccount(store, withOwner(issuanceOf(store, asset), issuer, hasFourthRules(context) ? digestOf : undefined));
+  const rules = { hasFourthRules: hasFourthRules(context), hasSixthRules: hasSixthRules(context) };
+  putAccount(store, withOwner(store, rules, issuanceOf(store, asset), issuer, digestOf));
   const holders = [asset.issuer, issuer];
   dropApprovals(store, (op) => op.type === "asset.issuer" && op.code === asset.code && holders.includes(op.issuer));
 }
@@ -124,7 +144,7 @@ export function setIssuer(
   if (issuer === op.issuer && successor === undefined) return { replayed: true, code, issuer };
   if (issuer === caller.publicKey || (issuer === op.issuer && isAdmin(caller))) {
     const obstacle = hasFourthRules(context)
-      ? obstacleToHandingOn(store, issuanceOf(store, asset), op.issuer)
+      ? obstacleToHandingOn(store, caller, issuanceOf(store, asset), op.issuer)
       : undefined;
     if (obstacle !== undefined && !isAdmin(caller)) refuseHandingOn("issuer", obstacle);
     if (obstacle !== undefined) requireAdmin(store, caller, `hand ${code} to that key, because ${obstacle}`);

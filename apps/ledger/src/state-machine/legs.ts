@@ -6,7 +6,7 @@ import type { ApplyContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
 import type { Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
-import { earlierUse, textsOf } from "./idempotency.ts";
+import { earlierUse, keeperOf, textsOf } from "./idempotency.ts";
 import type { TransferLegs } from "./operations.ts";
 import { balanceOf, post, requireAmount } from "./posting.ts";
 import { putUsedKey, requireAsset } from "./records.ts";
@@ -59,7 +59,7 @@ export function applyLegs(
     }),
   );
   const result = { seq: context.seq as number, time: context.time, balance: balances.at(-1) ?? "0", balances };
-  putUsedKey(store, caller.client, op.idempotencyKey, { payload, ...result });
+  putUsedKey(store, keeperOf(caller, digestOf), op.idempotencyKey, { payload, ...result });
   countPayment(store);
   return { replayed: false, ...result };
 }

@@ -22,6 +22,7 @@ import {
   type AccountFrozen,
   type OverdraftSet,
 } from "./accounts.ts";
+import { payerOf } from "./admission.ts";
 import { beginThirdRules, setAdmins, setNeeded, type AdminsSet } from "./admins.ts";
 import {
   approvalsDue,
@@ -39,11 +40,13 @@ import { createAsset, setMember, type AssetCreated, type MemberSet } from "./gov
 import { setGrants, storeGrants, type GrantsSet } from "./grants.ts";
 import { issuerDue, setIssuer, setOwner, type IssuerDue, type IssuerSet, type OwnerSet } from "./keys.ts";
 import { applyLegs, type LegsPosted } from "./legs.ts";
+import { changeKeys, type KeysChanged } from "./managers.ts";
 import { noticesOf, type NoticeContext } from "./notices.ts";
-import type { Approve, LedgerOperation, LedgerQuestion, WithdrawApproval } from "./operations.ts";
+import type { Approve, ChangeKeys, LedgerOperation, LedgerQuestion, WithdrawApproval } from "./operations.ts";
 import { applyPayment, setStrict, type StrictSet } from "./orders.ts";
+import { recordKeys } from "./party-keys.ts";
 import { answer, type LedgerAnswer } from "./questions.ts";
-import { hasAdminRole, memberOf, putStrict } from "./records.ts";
+import { grantsOf, hasAdminRole, putStrict, strictOf } from "./records.ts";
 import { within } from "./refuse.ts";
 import {
   postReservation,
@@ -80,6 +83,7 @@ export type LedgerResult =
   | ApprovalWithdrawn
   | AdminsSet
   | StrictSet
+  | KeysChanged
   | RunAnswer
   | RulesSet;
 
@@ -90,7 +94,7 @@ type DueOperation = ApprovalsDue | IssuerDue | ReservationDue;
 export interface Ledger {
   /** The ledger makes new records instead of changing the ones that it reads. */
   readonly sharesValues?: boolean;
-  /** Application versions 3 to 5 begin those rules. Under the earlier versions, the state names the rules. */
+  /** Application versions 3 to 6 begin those rules. Under the earlier versions, the state names the rules. */
   readonly version?: number;
   readonly oldestVersion?: number;
   upgrade?(store: AppStore, version: number): void;
@@ -98,12 +102,14 @@ export interface Ledger {
   genesis(data: unknown, store: AppStore): void;
   apply(op: LedgerOperation, context: OperationContext): LedgerResult;
   query(question: LedgerQuestion, context: QueryContext): LedgerAnswer;
-  /** Admits every key that has a role. Replicas ask this only in a cluster with `reads: "application"`. */
+  /** Admits managers, and keys with a role that their party has not removed. Replicas ask this only in a cluster with `reads: "application"`. */
   mayRead(publicKey: Uint8Array, context: QueryContext): boolean;
+  /** Admits the same keys, and names who pays for them. Replicas ask this only with `clients: "application"`. */
+  partyOf?(publicKey: Uint8Array, context: QueryContext): string | undefined;
 }
 
 function applyOperation(
-  op: Exclude<LedgerOperation, Approve | WithdrawApproval>,
+  op: Exclude<LedgerOperation, Approve | WithdrawApproval | ChangeKeys>,
   caller: Caller,
   context: OperationContext,
   digestOf: PayloadDigest,
@@ -185,6 +191,14 @@ function rulesFor(op: unknown, context: OperationContext): Rules {
   return rules === 1 && isSetRules(op) && hasAdminRole(store, toHex(publicKey)) ? 2 : rules;
 }
 
+/** No account and no order is rewritten, so the upgrade of a large ledger takes no longer than that of a small one. */
+function beginSixthRules(store: AppStore): void {
+  setRules(store, 6);
+  recordKeys(store, [], grantsOf(store));
+  const strict = strictOf(store);
+  if (strict !== undefined) putStrict(store, { ...strict, hasOlderOrders: true });
+}
+
 /**
  * Creates the ledger. `hasher` must be SHA-256 on every replica. It is injected so that the ledger does not depend on a
  * host platform.
@@ -197,8 +211,9 @@ export function createLedger(hasher: Hasher): Ledger {
     oldestVersion: 1,
     upgrade(store, version) {
       if (version >= 3) beginThirdRules(store);
-      if (version >= 4 && !setRules(store, 4).replayed) storeGrants(store, []);
+      if (version >= 4 && !setRules(store, 4).replayed) storeGrants(store, [], 4);
       if (version >= 5 && !setRules(store, 5).replayed) putStrict(store, false);
+      if (version >= 6) beginSixthRules(store);
     },
     notices: (context) => noticesOf(context, digestOf),
     genesis: (data, store) => applyGenesis(data, store, digestOf),
@@ -208,13 +223,17 @@ export function createLedger(hasher: Hasher): Ledger {
       // The approvers of a reconfiguration may send these two without being members.
       if (operation.type === "approve") return applyApproval(operation, context, digestOf);
       if (operation.type === "approval.withdraw") return withdrawApproval(operation, context);
+      // A manager needs no role either.
+      if (operation.type === "keys.change") return changeKeys(operation, context);
       return applyOperation(operation, callerOf(context), context, digestOf);
     },
     query: (question, context) =>
       answer(
         readQuestion(question, () => rulesIn(context)),
         context,
+        digestOf,
       ),
-    mayRead: (publicKey, { store }) => (memberOf(store, toHex(publicKey))?.roles.length ?? 0) > 0,
+    mayRead: (publicKey, context) => payerOf(publicKey, context, digestOf) !== undefined,
+    partyOf: (publicKey, context) => payerOf(publicKey, context, digestOf),
   };
 }

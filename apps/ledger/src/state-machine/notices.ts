@@ -129,13 +129,17 @@ function* powers({ store, membership }: NoticeContext): Generator<Omit<Notice, "
   }
 }
 
-/** Nothing ever leaves these tables, so each is announced once half of it is used. */
-function* fillingTables({ store }: NoticeContext): Generator<Notice> {
+/** Each of these tables is announced once half of it is used. */
+function* fillingTables({ store, version = RULES }: NoticeContext): Generator<Notice> {
   const { members, accounts } = countersOf(store);
   if (2 * members >= MEMBERS_MAX)
     yield {
       kind: "warning",
-      text: `the ledger has known ${members} keys, and takes no new one after ${MEMBERS_MAX}. A removed key keeps its place`,
+      text:
+        rulesIn({ store, version }) >= 6
+          ? `the ledger has ${members} of its ${MEMBERS_MAX} members. Take the roles from keys that are no longer used`
+          : `the ledger has known ${members} keys, and takes no new one after ${MEMBERS_MAX}. A removed key keeps its place ` +
+            `until rules 6 are in force: ${SWITCH_RULES}`,
       limit: { name: "ledger-keys", used: members, max: MEMBERS_MAX },
     };
   if (2 * accounts >= ACCOUNTS_MAX && grantsOf(store).length === 0)

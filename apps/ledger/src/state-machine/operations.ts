@@ -29,6 +29,11 @@ export interface Transfer {
   /** Rules 2: a note for people. Programs match on `reference` instead. */
   readonly memo?: string | undefined;
   readonly idempotencyKey: string;
+  /**
+   * Rules 6, for an order of a strict ledger: if another run has paid an equal order at or after this time, in Unix
+   * milliseconds, the result is that of the earlier payment, and no money moves.
+   */
+  readonly unlessPaidSince?: number | undefined;
 }
 /** The asset's issuer creates money on an account. */
 export interface Issue {
@@ -164,6 +169,19 @@ export interface Party {
   readonly prefixes: readonly string[];
   /** The most accounts that the party may have open. Those from before its first grant do not count. */
   readonly accountsMax: number;
+  /** Rules 6: the public key that adds and removes the party's keys. With one, each key acts for all its accounts. */
+  readonly manager?: string | undefined;
+}
+/** A new key, with its signature in hex over `consentText`. */
+export interface KeyConsent {
+  readonly publicKey: string;
+  readonly signature: string;
+}
+/** Rules 6: a party's manager removes one of its keys, adds one, or both. */
+export interface ChangeKeys {
+  readonly type: "keys.change";
+  readonly add?: KeyConsent | undefined;
+  readonly remove?: string | undefined;
 }
 /** Rules 4: replaces the grants of all parties. With an empty list, any member may open any account again. */
 export interface SetGrants {
@@ -263,6 +281,7 @@ export type LedgerOperation =
   | SetGrants
   | SetStrict
   | BeginRun
+  | ChangeKeys
   | SetRules;
 
 export type LedgerQuestion =
@@ -288,11 +307,14 @@ export type LedgerQuestion =
   | { readonly type: "grants" }
   /** Rules 5: what the account has paid under the key of an order, if anything. */
   | { readonly type: "order"; readonly account: string; readonly idempotencyKey: string }
+  /** Rules 6: the latest order of another run that has this account, id and content, if there is one. */
+  | ({ readonly type: "equal-order" } & Omit<Transfer, "type" | "unlessPaidSince">)
   /** Rules 5: what `run.begin` would find. */
   | ({ readonly type: "run" } & RunFile);
 
-const describeParty = ({ name, keys, prefixes, accountsMax }: Party): string =>
-  `${JSON.stringify(name)} (keys ${keys.map((key) => key.slice(0, 16)).join(", ")}) ` +
+const describeParty = ({ name, keys, prefixes, accountsMax, manager }: Party): string =>
+  `${JSON.stringify(name)} (keys ${keys.map((key) => key.slice(0, 16)).join(", ")}` +
+  `${manager === undefined ? "" : `; manager ${manager.slice(0, 16)}`}) ` +
   `may open ${accountsMax} accounts under ${prefixes.join(", ") || "no prefix"}`;
 
 /** Describes an operation in one line, for logs and `block show`. */
@@ -342,6 +364,8 @@ export function describeOperation(op: LedgerOperation): string {
       return "make the ledger strict for good";
     case "run.begin":
       return `begin run ${op.run} of account ${op.account}`;
+    case "keys.change":
+      return `change the party's keys: add ${op.add?.publicKey.slice(0, 16) ?? "none"}, remove ${op.remove?.slice(0, 16) ?? "none"}`;
     case "rules.set":
       return `follow rules ${op.rules} from now on`;
   }

@@ -6,10 +6,21 @@ import type { ApplyContext, OperationContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
 import { requireAdmin, type Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
+import { EqualOrders } from "./equal-orders.ts";
+import { RECENT_RUN_MS } from "./limits.ts";
 import type { Issue, Redeem, Transfer } from "./operations.ts";
 import { isOrderKey } from "./order-key.ts";
+import {
+  hasContent,
+  layoutOf,
+  orderOf,
+  putOrder,
+  type Layout,
+  type Order,
+  type OrderContent,
+} from "./order-records.ts";
 import { balanceOf, post, requireAmount } from "./posting.ts";
-import { orderOf, putOrder, putStrict, requireAsset, strictOf, type Order, type OrderContent } from "./records.ts";
+import { putStrict, requireAsset, strictOf } from "./records.ts";
 import { refuse } from "./refuse.ts";
 import { hasFifthRules } from "./rules.ts";
 import { applyPosting, countPayment, requirePayee, requirePayer, type Posted } from "./transfers.ts";
@@ -26,8 +37,6 @@ export function setStrict(caller: Caller, { store, seq, time }: ApplyContext): S
   return { replayed: false };
 }
 
-const CONTENT = ["to", "asset", "amount", "reference", "memo"] as const;
-
 function describe({ amount, asset, to, reference = "", memo = "" }: OrderContent): string {
   const texts = [reference, memo].filter((text) => text !== "").map((text) => JSON.stringify(text));
   return [`${amount} ${asset} to ${to}`, ...texts].join(", ");
@@ -37,24 +46,39 @@ export const conflictText = (paid: Order, wanted: OrderContent): string =>
   `block ${paid.seq} paid this id of this run as ${describe(paid)}, but now it is ${describe(wanted)}; ` +
   "that payment stands, and nothing more was paid. Give the row a new id only if it is an additional payment";
 
-function payOrder(op: Transfer, caller: Caller, { store, seq, time }: ApplyContext): Posted {
-  const { from, to, reference, memo, idempotencyKey } = op;
+function payOrder(
+  op: Transfer,
+  caller: Caller,
+  { store, seq, time }: ApplyContext,
+  layout: Layout,
+  digestOf: PayloadDigest,
+): Posted {
+  const { from, to, reference, memo, idempotencyKey, unlessPaidSince = Infinity } = op;
   const asset = requireAsset(store, op.asset);
   const minor = requireAmount(op.amount, asset, { field: "amount" });
   const amount = formatMinor(minor, asset.decimals);
-  const paid = orderOf(store, from, idempotencyKey);
+  const wanted = { to, asset: asset.code, amount, reference, memo };
+  const paid = orderOf(store, layout, from, idempotencyKey);
   if (paid !== undefined) {
-    const wanted = { ...op, amount };
-    if (CONTENT.some((field) => paid[field] !== wanted[field]))
+    if (!hasContent(paid, wanted))
       refuse("IDEMPOTENCY_CONFLICT", conflictText(paid, wanted), { field: "idempotencyKey", seq: paid.seq });
     return { replayed: true, seq: paid.seq, time: paid.time, balance: paid.balance };
   }
+  const others = layout.hasGroups
+    ? new EqualOrders(store, layout, { from, idempotencyKey, content: wanted }, digestOf)
+    : undefined;
+  const earlier = others?.latest();
+  const equal = earlier && { run: earlier.run, seq: earlier.seq };
+  if (earlier !== undefined && earlier.time >= unlessPaidSince)
+    return { replayed: true, seq: earlier.seq, time: earlier.time, balance: earlier.balance, equal };
   const debit = requirePayer(store, caller, from);
   const debited = post(store, { debit, credit: requirePayee(store, caller, to), asset, minor });
   const balance = formatMinor(balanceOf(debited, asset.code), asset.decimals);
-  putOrder(store, from, idempotencyKey, { seq, time, balance, to, asset: asset.code, amount, reference, memo });
+  putOrder(store, layout, from, idempotencyKey, { seq, time, balance, to, asset: asset.code, amount, reference, memo });
+  others?.record(store, { seq, time });
   countPayment(store);
-  return { replayed: false, seq, time, balance };
+  const posted = { replayed: false, seq, time, balance };
+  return earlier !== undefined && time - earlier.time < RECENT_RUN_MS ? { ...posted, equal } : posted;
 }
 
 /** A strict ledger only replays the keys of the other kind of import, or a file could be paid once in each way. */
@@ -65,10 +89,15 @@ export function applyPayment(
   digestOf: PayloadDigest,
 ): Posted {
   const key = op.idempotencyKey;
-  const isStrict = hasFifthRules(context) && key.startsWith("import") && strictOf(context.store) !== undefined;
-  if (isStrict && op.type === "transfer" && isOrderKey(key)) return payOrder(op, caller, context);
+  const strict = hasFifthRules(context) && key.startsWith("import") ? strictOf(context.store) : undefined;
+  if (strict !== undefined && op.type === "transfer" && isOrderKey(key))
+    return payOrder(op, caller, context, layoutOf(context, strict), digestOf);
+  if (op.type === "transfer" && op.unlessPaidSince !== undefined)
+    refuse("OPERATION_INVALID", "unlessPaidSince is only for the orders of a strict ledger", {
+      field: "unlessPaidSince",
+    });
   const posted = applyPosting(op, caller, context, digestOf);
-  if (!isStrict || posted.replayed || !key.startsWith("import:")) return posted;
+  if (strict === undefined || posted.replayed || !key.startsWith("import:")) return posted;
   const problem = "this ledger is strict, and takes no new key that begins with import:";
   refuse("RUN_MISSING", `${problem}; import the file again with a current narses-ledger`, { field: "idempotencyKey" });
 }

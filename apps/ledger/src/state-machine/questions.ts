@@ -4,9 +4,14 @@
  */
 import { assertNever, type AppReader, type QueryContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
+import type { PayloadDigest } from "./digest.ts";
+import { EqualOrders, type EqualOrder } from "./equal-orders.ts";
 import { audit, type AuditAnswer } from "./invariants.ts";
 import type { LedgerQuestion, Party } from "./operations.ts";
-import { balanceOf, overdraftOf, reservedOf } from "./posting.ts";
+import { isOrderKey } from "./order-key.ts";
+import { layoutOf, orderOf, type Layout, type Order } from "./order-records.ts";
+import { keysAddedBy, partyKeyOf, standingOf, type Standing } from "./party-keys.ts";
+import { balanceOf, overdraftOf, requireAmount, reservedOf } from "./posting.ts";
 import {
   accountIds,
   accountOf,
@@ -18,22 +23,20 @@ import {
   grantsRevision,
   memberOf,
   openedBy,
-  orderOf,
   requireAccount,
   requireAsset,
   requireReservation,
   reservationCount,
   strictOf,
-  type Account,
   type Approvals,
   type Asset,
+  type Grant,
   type Member,
   type Moment,
-  type Order,
   type Successor,
 } from "./records.ts";
 import { namedSettler } from "./reservations.ts";
-import { hasFifthRules, hasFourthRules, rulesIn } from "./rules.ts";
+import { hasFifthRules, hasFourthRules, hasSixthRules, rulesIn } from "./rules.ts";
 import { examineRun, type RunAnswer } from "./runs.ts";
 
 export interface Holding {
@@ -55,6 +58,8 @@ export interface AccountAnswer {
   readonly closed?: true | undefined;
   /** The client ids of its earlier keys. Absent unless the account got a new key under rules 4. */
   readonly formerOwners?: readonly string[] | undefined;
+  /** Rules 6: the party of the owner key, if it has one. */
+  readonly party?: string | undefined;
 }
 export interface AccountsAnswer {
   readonly accounts: readonly AccountAnswer[];
@@ -73,6 +78,8 @@ export interface AssetAnswer {
 }
 export interface MemberAnswer {
   readonly member: Member | null;
+  /** Rules 6: what the key may do for its party, if it has one. */
+  readonly standing?: Standing | undefined;
 }
 /** The sum of the balances of one page of accounts, in minor units as text. Add the pages to get the total. */
 export interface SumAnswer {
@@ -118,16 +125,25 @@ export interface ApprovalsAnswer extends Approvals {
   /** The public keys of all admins, once they have been named together. */
   readonly keys?: readonly string[];
 }
+export interface PartyAnswer extends Party {
+  /** The number of open accounts that count against the quota. */
+  readonly accounts: number;
+  /** For a party with a manager: the keys that act for it now, after the manager's changes. */
+  readonly activeKeys?: readonly string[] | undefined;
+}
 export interface GrantsAnswer {
-  /** `accounts` is the number of open accounts that count against the quota. */
-  readonly parties: readonly (Party & { readonly accounts: number })[];
+  readonly parties: readonly PartyAnswer[];
   /** Rules 5: the number to pass as `replaces` in the next `grants.set`. */
   readonly revision?: number | undefined;
 }
 export interface OrderAnswer {
   readonly order: Order | null;
 }
+export interface EqualOrderAnswer {
+  readonly equal: EqualOrder | null;
+}
 export type LedgerAnswer =
+  | EqualOrderAnswer
   | OrderAnswer
   | RunAnswer
   | GrantsAnswer
@@ -142,7 +158,9 @@ export type LedgerAnswer =
   | ApprovalsAnswer
   | AuditAnswer;
 
-function describeAccount(store: AppReader, account: Account): AccountAnswer {
+function describeAccount(store: AppReader, id: string, version: number): AccountAnswer {
+  const account = requireAccount(store, id, "id");
+  const party = hasSixthRules({ version }) ? partyKeyOf(store, account.owner)?.party : undefined;
   const codes = assetCodes(store).filter(
     (code) => account.balances[code] !== undefined || account.overdrafts[code] !== undefined,
   );
@@ -164,6 +182,7 @@ function describeAccount(store: AppReader, account: Account): AccountAnswer {
     ...(account.frozen === true && { frozen: true }),
     ...(account.closed === true && { closed: true }),
     ...(account.formerOwners !== undefined && { formerOwners: account.formerOwners }),
+    ...(party !== undefined && { party }),
   };
 }
 
@@ -240,28 +259,69 @@ function describeApprovals(store: AppReader, version: number): ApprovalsAnswer {
   };
 }
 
-export function answer(question: LedgerQuestion, { store, time, version = 1 }: QueryContext): LedgerAnswer {
+function describeParty(store: AppReader, { folded: _, ...party }: Grant): PartyAnswer {
+  const described = { ...party, accounts: openedBy(store, party.name) };
+  if (party.manager === undefined) return described;
+  const listed = party.keys.filter((key) => standingOf(store, key)?.isActive === true);
+  return { ...described, activeKeys: [...new Set([...listed, ...keysAddedBy(store, party.manager)])] };
+}
+
+/** Rules 5 must not read whether the ledger is strict here, because each read has a price. */
+const layoutIn = (store: AppReader, version: number): Layout =>
+  layoutOf({ version }, hasSixthRules({ version }) ? strictOf(store) : undefined);
+
+function equalOrder(
+  store: AppReader,
+  {
+    from,
+    to,
+    asset: code,
+    amount: text,
+    reference,
+    memo,
+    idempotencyKey,
+  }: Extract<LedgerQuestion, { type: "equal-order" }>,
+  layout: Layout,
+  digestOf: PayloadDigest,
+): EqualOrder | undefined {
+  if (!isOrderKey(idempotencyKey)) return undefined;
+  const asset = requireAsset(store, code);
+  const amount = formatMinor(requireAmount(text, asset, { field: "amount" }), asset.decimals);
+  const content = { to, asset: code, amount, reference, memo };
+  return new EqualOrders(store, layout, { from, idempotencyKey, content }, digestOf).latest();
+}
+
+export function answer(
+  question: LedgerQuestion,
+  { store, time, version = 1 }: QueryContext,
+  digestOf: PayloadDigest,
+): LedgerAnswer {
   switch (question.type) {
     case "account":
-      return describeAccount(store, requireAccount(store, question.id, "id"));
+      return describeAccount(store, question.id, version);
     case "accounts":
       return {
-        accounts: accountIds(store, question).map((id) => describeAccount(store, requireAccount(store, id, "id"))),
+        accounts: accountIds(store, question).map((id) => describeAccount(store, id, version)),
         total: countersOf(store).accounts,
       };
     case "assets":
       return { assets: describeAssets(store) };
-    case "member":
-      return { member: memberOf(store, question.publicKey) ?? null };
+    case "member": {
+      const standing = hasSixthRules({ version }) ? standingOf(store, question.publicKey) : undefined;
+      return { member: memberOf(store, question.publicKey) ?? null, ...(standing !== undefined && { standing }) };
+    }
     case "sum":
       return sum(store, question);
     case "summary": {
       const { members, accounts, transfers } = countersOf(store);
-      const strict = hasFifthRules({ version }) ? strictOf(store) : undefined;
+      const since = hasFifthRules({ version }) ? strictOf(store) : undefined;
+      const strict = since && { seq: since.seq, time: since.time };
       return { members, accounts, transfers, assets: describeAssets(store), ...(strict !== undefined && { strict }) };
     }
     case "order":
-      return { order: orderOf(store, question.account, question.idempotencyKey) ?? null };
+      return { order: orderOf(store, layoutIn(store, version), question.account, question.idempotencyKey) ?? null };
+    case "equal-order":
+      return { equal: equalOrder(store, question, layoutIn(store, version), digestOf) ?? null };
     case "run":
       return examineRun(store, question, time);
     case "audit":
@@ -270,10 +330,7 @@ export function answer(question: LedgerQuestion, { store, time, version = 1 }: Q
       return describeApprovals(store, version);
     case "grants":
       return {
-        parties: grantsOf(store).map(({ folded: _, ...party }) => ({
-          ...party,
-          accounts: openedBy(store, party.name),
-        })),
+        parties: grantsOf(store).map((grant) => describeParty(store, grant)),
         ...(hasFifthRules({ version }) && { revision: grantsRevision(store) }),
       };
     case "reservation":

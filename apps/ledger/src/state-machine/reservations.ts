@@ -5,9 +5,9 @@
  */
 import type { AppReader, AppStore, OperationContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
-import { requireNotFrozen, type Caller } from "./caller.ts";
+import { actsFor, requireActive, requireNotFrozen, type Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
-import { earlierUse, textsOf } from "./idempotency.ts";
+import { earlierUse, keeperOf, textsOf } from "./idempotency.ts";
 import type { PostReservation, Reserve, VoidReservation } from "./operations.ts";
 import { availableOf, balanceOf, post, requireAmount, requireCover, withReserved } from "./posting.ts";
 import {
@@ -124,7 +124,13 @@ export function reserve(op: Reserve, caller: Caller, context: OperationContext, 
   putReservationCount(store, reservation);
   context.schedule(timerOf(reservation), expires, { type: "reservation.due", reservation } satisfies ReservationDue);
   const available = formatMinor(availableOf(after, asset.code), asset.decimals);
-  putUsedKey(store, caller.client, op.idempotencyKey, { payload, seq, time, balance: available, reservation });
+  putUsedKey(store, keeperOf(caller, digestOf), op.idempotencyKey, {
+    payload,
+    seq,
+    time,
+    balance: available,
+    reservation,
+  });
   return { replayed: false, seq, time, reservation, expires, available };
 }
 
@@ -150,7 +156,8 @@ function requireSettler(store: AppStore, caller: Caller, reservation: number): R
   const settler =
     (caller.hasFourthRules === true ? namedSettler(store, reservation, held) : held.settler) ??
     requireAccount(store, held.from, "from").owner;
-  if (settler === caller.publicKey) return held;
+  requireActive(caller);
+  if (actsFor(store, caller, settler)) return held;
   refuse(
     "NOT_ALLOWED",
     `reservation: only key ${settler.slice(0, 16)}… may post reservation ${reservation} or make it void`,

@@ -8,15 +8,17 @@
  *   4  Adds grants of names to parties (see `grants.ts`) and closing. A payment stays paid when its account gets a new
  *      key, and a recovery ends the rights of the old key's settlers.
  *   5  Adds grants of IBANs, revisions of the grants, and the choice of a strict ledger (see `orders.ts`).
+ *   6  Lets a party own its accounts and manage its keys (see `party-keys.ts`), and compares an order with those of
+ *      other runs (see `equal-orders.ts`). Orders share records, and a key without roles is no member any more.
  *
  * One admin may switch from 1 to 2. Each later version begins with a reconfiguration to that application version,
  * because one party must not be able to split replicas that run different releases.
  */
 import type { AppReader, AppStore } from "narses/client";
 
-/** The latest version, which new ledgers start with. */
-export const RULES = 5;
-export type Rules = 1 | 2 | 3 | 4 | typeof RULES;
+/** The latest version. */
+export const RULES = 6;
+export type Rules = 1 | 2 | 3 | 4 | 5 | typeof RULES;
 
 const KEY = "rules";
 
@@ -28,6 +30,7 @@ export const rulesOf = (store: AppReader): Rules => (store.get(KEY) as Rules | u
  */
 export const hasFourthRules = ({ version }: { readonly version: number }): boolean => version >= 4;
 export const hasFifthRules = ({ version }: { readonly version: number }): boolean => version >= 5;
+export const hasSixthRules = ({ version }: { readonly version: number }): boolean => version >= 6;
 
 /** A genesis may name rules beyond the application version. Those after 3 then wait until it is raised. */
 export function rulesIn(context: { readonly store: AppReader; readonly version: number }): Rules {

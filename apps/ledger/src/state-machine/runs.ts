@@ -35,7 +35,7 @@ export function examineRun(store: AppReader, file: RunFile, time: number): RunAn
 }
 
 export function beginRun(op: BeginRun, caller: Caller, { store, seq, time }: ApplyContext): RunAnswer {
-  requireOwner(caller, requireAccount(store, op.account, "account"), "account");
+  requireOwner(store, caller, requireAccount(store, op.account, "account"), "account");
   const { objection } = examineRun(store, op, time);
   if (objection !== undefined) refuse(objection.code, objection.message, { field: "run" });
   putRun(store, op, { seq, time });

@@ -18,9 +18,11 @@ import {
   opening,
   parties,
   partiesWith,
+  prefix,
   publicKey,
   reference,
   revision,
+  signature,
 } from "./fields.ts";
 import {
   ADMINS_NAMED_MAX,
@@ -195,7 +197,11 @@ const FOURTH_OPERATIONS: Schemas<LedgerOperation> = {
 };
 
 const FIFTH_DECISIONS = {
-  "grants.set": z.strictObject({ type: z.literal("grants.set"), parties, replaces: revision.optional() }),
+  "grants.set": z.strictObject({
+    type: z.literal("grants.set"),
+    parties: partiesWith(prefix),
+    replaces: revision.optional(),
+  }),
   "strict.set": z.strictObject({ type: z.literal("strict.set") }),
 };
 const runFile = {
@@ -212,12 +218,34 @@ const FIFTH_OPERATIONS: Schemas<LedgerOperation> = {
   "run.begin": z.strictObject({ type: z.literal("run.begin"), ...runFile }),
 };
 
+const SIXTH_DECISIONS = {
+  ...FIFTH_DECISIONS,
+  "grants.set": z.strictObject({ type: z.literal("grants.set"), parties, replaces: revision.optional() }),
+};
+const order = { from: accountId, to: accountId, ...posting, ...texts };
+const consent = z.strictObject({ publicKey, signature }, { error: "must be a new key: publicKey, signature" });
+const SIXTH_OPERATIONS: Schemas<LedgerOperation> = {
+  ...FIFTH_OPERATIONS,
+  ...SIXTH_DECISIONS,
+  transfer: z.strictObject({
+    type: z.literal("transfer"),
+    ...order,
+    unlessPaidSince: integer(0, Number.MAX_SAFE_INTEGER).optional(),
+  }),
+  "keys.change": z.strictObject({
+    type: z.literal("keys.change"),
+    add: consent.optional(),
+    remove: publicKey.optional(),
+  }),
+};
+
 const OPERATIONS_BY_RULES = {
   1: FIRST_OPERATIONS,
   2: SECOND_OPERATIONS,
   3: THIRD_OPERATIONS,
   4: FOURTH_OPERATIONS,
   5: FIFTH_OPERATIONS,
+  6: SIXTH_OPERATIONS,
 };
 const ADMIN_OPERATIONS_BY_RULES: Readonly<Record<Rules, Schemas<AdminOperation>>> = {
   1: {},
@@ -225,6 +253,7 @@ const ADMIN_OPERATIONS_BY_RULES: Readonly<Record<Rules, Schemas<AdminOperation>>
   3: THIRD_ADMIN_OPERATIONS,
   4: { ...THIRD_ADMIN_OPERATIONS, "grants.set": SET_GRANTS },
   5: { ...THIRD_ADMIN_OPERATIONS, ...FIFTH_DECISIONS },
+  6: { ...THIRD_ADMIN_OPERATIONS, ...SIXTH_DECISIONS },
 };
 
 const page = (max: number): { offset: z.ZodNumber; limit: z.ZodNumber } => ({
@@ -263,16 +292,19 @@ const SECOND_QUESTIONS: Schemas<LedgerQuestion> = {
 
 const FOURTH_QUESTIONS = { ...SECOND_QUESTIONS, grants: z.strictObject({ type: z.literal("grants") }) };
 
+const FIFTH_QUESTIONS = {
+  ...FOURTH_QUESTIONS,
+  order: z.strictObject({ type: z.literal("order"), account: accountId, idempotencyKey }),
+  run: z.strictObject({ type: z.literal("run"), ...runFile }),
+};
+
 const QUESTIONS_BY_RULES: Readonly<Record<Rules, Schemas<LedgerQuestion>>> = {
   1: FIRST_QUESTIONS,
   2: SECOND_QUESTIONS,
   3: SECOND_QUESTIONS,
   4: FOURTH_QUESTIONS,
-  5: {
-    ...FOURTH_QUESTIONS,
-    order: z.strictObject({ type: z.literal("order"), account: accountId, idempotencyKey }),
-    run: z.strictObject({ type: z.literal("run"), ...runFile }),
-  },
+  5: FIFTH_QUESTIONS,
+  6: { ...FIFTH_QUESTIONS, "equal-order": z.strictObject({ type: z.literal("equal-order"), ...order }) },
 };
 
 function schemaFor<T>(schemas: Schemas<T>, value: unknown): z.ZodType<T> | undefined {

@@ -4,7 +4,7 @@ import { formatMinor } from "../amount.ts";
 import { requireIssuer, requireNotClosed, requireOwner, requireNotFrozen, type Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { requireUndisputed } from "./grants.ts";
-import { earlierUse, textsOf } from "./idempotency.ts";
+import { earlierUse, keeperOf, textsOf } from "./idempotency.ts";
 import type { Issue, Redeem, Transfer } from "./operations.ts";
 import { balanceOf, issuanceOf, post, requireAmount } from "./posting.ts";
 import {
@@ -28,6 +28,11 @@ export interface Posted {
    * The balance of the paying account right after the payment, as decimal text. An issue reports the receiving account.
    */
   readonly balance: string;
+  /**
+   * Rules 6: the payment of an equal order in another run. If the result is a replay, that payment stands for this order.
+   * Otherwise it was made recently, and this order was paid as well.
+   */
+  readonly equal?: { readonly run: string; readonly seq: number } | undefined;
 }
 
 interface Entry {
@@ -40,7 +45,7 @@ interface Entry {
 /** Returns the paying account, which must belong to the caller and must not be frozen. */
 export function requirePayer(store: AppStore, caller: Caller, id: string): Account {
   const account = requireAccount(store, id, "from");
-  requireOwner(caller, account, "from");
+  requireOwner(store, caller, account, "from");
   requireNotClosed(account, "from");
   requireNotFrozen(account, "from");
   return account;
@@ -111,7 +116,7 @@ export function applyPosting(
     entry.report === "debit" ? balanceOf(debited, asset.code) : balanceOf(entry.credit, asset.code) + minor;
   const { seq, time } = context;
   const balance = formatMinor(reported, asset.decimals);
-  putUsedKey(store, caller.client, op.idempotencyKey, { payload, seq, time, balance });
+  putUsedKey(store, keeperOf(caller, digestOf), op.idempotencyKey, { payload, seq, time, balance });
   countPayment(store);
   return { replayed: false, seq, time, balance };
 }

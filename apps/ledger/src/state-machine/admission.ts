@@ -1,0 +1,27 @@
+/** Decides which keys the replicas admit, in a cluster that leaves that to the ledger. */
+import { toHex, type QueryContext } from "narses/client";
+import type { PayloadDigest } from "./digest.ts";
+import { managerOf, partyIdOf, partyKeyOf, standingOf } from "./party-keys.ts";
+import { memberOf } from "./records.ts";
+import { hasSixthRules } from "./rules.ts";
+
+/** Replicas take such a name as it is, and it is too short to equal a key. */
+const PLAIN_NAME = /^[ -~]{1,63}$/;
+
+/**
+ * Returns who pays for the key's requests, or undefined if the key may neither submit nor read. A member without a party
+ * pays for itself.
+ */
+export function payerOf(publicKey: Uint8Array, context: QueryContext, digestOf: PayloadDigest): string | undefined {
+  const { store } = context;
+  const key = toHex(publicKey);
+  const roles = memberOf(store, key)?.roles ?? [];
+  const record = hasSixthRules(context) ? partyKeyOf(store, key) : undefined;
+  if (record === undefined) return roles.length > 0 ? key : undefined;
+  const { party } = record;
+  // A manager pays for itself, or a thief could use up the party's share and so keep the stolen key.
+  if (record.isManager === true && managerOf(store, party) === key) return key;
+  if (roles.length === 0) return undefined;
+  if (standingOf(store, key)?.isActive !== true) return roles.includes("admin") ? key : undefined;
+  return PLAIN_NAME.test(party) ? party : partyIdOf(party, digestOf);
+}
