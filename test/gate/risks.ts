@@ -365,7 +365,7 @@ const LEDGER: readonly Risk[] = [
   {
     name: "The ledger loses, creates or misplaces money.",
     when: ["apps/ledger/src/"],
-    run: long("apps/ledger/test/", "strict-banks four-banks"),
+    run: long("apps/ledger/test/", "strict-banks four-banks second-month"),
   },
   {
     name: "An order is paid twice, or not at all.",
@@ -428,7 +428,7 @@ const PAGES: readonly Risk[] = [
   },
   {
     name: "The pages for parties fail.",
-    when: inside("apps/docs/", "operate/as-a-party applications/ledger-administration"),
+    when: inside("apps/docs/", "operate/as-a-party applications/ledger-administration applications/ledger-keys"),
     run: ["test/docs/as-a-party"],
   },
   {

@@ -2,11 +2,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { auditLedger } from "../src/client/audit.ts";
-import type { LedgerClient } from "../src/client/ledger-client.ts";
 import { applied, openNewBench, refused, type LedgerOnABench } from "./bench-ledger.ts";
 import { fakeLedgerClient } from "./fake-client.ts";
 
-const clientOf = (ledger: LedgerOnABench): LedgerClient => fakeLedgerClient(ledger, "alice");
+const nothingPaid = async () => new Map();
+const auditOf = (ledger: LedgerOnABench) => auditLedger(fakeLedgerClient(ledger, "alice"), nothingPaid);
 
 /** Opens a ledger with more reservations than fit on one page, some of which have ended. */
 function openFull(): LedgerOnABench {
@@ -20,7 +20,7 @@ function openFull(): LedgerOnABench {
 
 describe("an audit", () => {
   it("finds nothing in a healthy ledger", async () => {
-    expect(await auditLedger(clientOf(openFull()))).toEqual({ accounts: 4, reservations: 300, broken: [] });
+    expect(await auditOf(openFull())).toEqual({ accounts: 4, reservations: 300, broken: [] });
   });
 
   it.each([
@@ -49,8 +49,22 @@ describe("an audit", () => {
   ])("reports %s", async (_, damage, broken) => {
     const ledger = openFull();
     ledger.state.set("account/a", { ...(ledger.state.get("account/a") as object), ...damage });
-    expect((await auditLedger(clientOf(ledger))).broken).toEqual(broken);
+    expect((await auditOf(ledger)).broken).toEqual(broken);
   });
+});
+
+it("reservations that begin and end during an audit are no fault, and hide none on another account", async () => {
+  const ledger = openFull();
+  const terms = { type: "transfer.reserve", from: "a", to: "b", asset: "EUR", amount: "0.01", expiresInSeconds: 60 };
+  let questions = 0;
+  const onQuestion = () => {
+    applied(ledger.apply("alice", { ...terms, idempotencyKey: `during-${++questions}` }));
+    applied(ledger.apply("alice", { type: "transfer.void", reservation: 1 + questions }));
+  };
+  const audit = () => auditLedger(fakeLedgerClient(ledger, "alice", { onQuestion }), nothingPaid);
+  expect((await audit()).broken).toEqual([]);
+  ledger.state.set("account/b", { ...(ledger.state.get("account/b") as object), reserved: { EUR: "1" } });
+  expect((await audit()).broken).toEqual([{ invariant: "reserved", asset: "EUR" }]);
 });
 
 it("a payment is refused with INVARIANT_BROKEN if it touches an account whose reservations are not covered", () => {
@@ -110,7 +124,7 @@ it("any history of legs, reservations, limits and time preserves the invariants,
           if (typeof op === "number") expect(ledger.advance(op).every(({ ok }) => ok)).toBe(true);
           else if (!ledger.apply(who, op).ok) expect(ledger.state).toEqual(before);
         }
-        expect((await auditLedger(clientOf(ledger))).broken).toEqual([]);
+        expect((await auditOf(ledger)).broken).toEqual([]);
         ledger.advance(10_000);
         expect(JSON.stringify([...ledger.state.values()])).not.toContain('"reserved":{');
       },

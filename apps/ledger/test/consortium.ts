@@ -1,6 +1,6 @@
 /**
- * The ledger that the manual recommends: four banks with separate folders, listed clients, grants, shared control and
- * pruning. A test file has one of them. In a command, a word that begins with @ is a file of the test.
+ * A ledger of four banks with separate folders, grants, shared control and pruning. With `RECOMMENDED`, it is that of
+ * the manual, and otherwise it lists its clients. A test file has one of them. In a command, a word that begins with @ is a file of the test.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -25,19 +25,26 @@ const keyFiles = Object.fromEntries(PARTIES.map((bank) => [bank, `${bank}/admin.
 export const bankCodeOf = (bank: string) => `1000000${PARTIES.indexOf(bank)}`;
 export const textOf = (name: string) => readFileSync(site.path(name), "utf8");
 
+export const argumentsOf = (line: string) =>
+  line.split(" ").map((word) => (word.startsWith("@") ? site.path(word.slice(1)) : word));
+
 export async function run(line: string, expectedExit = 0) {
-  const args = line.split(" ").map((word) => (word.startsWith("@") ? site.path(word.slice(1)) : word));
-  const { exit, out, err } = await site.run(...args, "--json");
+  const { exit, out, err } = await site.run(...argumentsOf(line), "--json");
   expect(exit, `${line}: ${out}${err}`).toBe(expectedExit);
   return out === "" ? JSON.parse(err).error : JSON.parse(out);
 }
-export const as = (bank: string, line: string, exit = 0) =>
-  run(`${line} --dir @${bank} --key @${keyFiles[bank]} --timeout 120`, exit);
+export const flagsOf = (bank: string) => `--dir @${bank} --key @${keyFiles[bank]} --timeout 120`;
+export const as = (bank: string, line: string, exit = 0) => run(`${line} ${flagsOf(bank)}`, exit);
+
+export const RECOMMENDED = "--strict --rules 6 --clients application";
+let hasManagers = false;
 
 /** Makes the four homes, and starts no replica. */
 export async function makeHomes(...flags: readonly string[]): Promise<void> {
   const ports = await reservePorts(4);
-  for (const [i, bank] of PARTIES.entries()) await run(`member new @${bank} --host 127.0.0.1:${ports[i]}`);
+  hasManagers = flags.includes(RECOMMENDED);
+  for (const [i, bank] of PARTIES.entries())
+    await run(`member new @${bank} --host 127.0.0.1:${ports[i]}${hasManagers ? " --manager" : ""}`);
   const parties = PARTIES.map(
     (bank) => `--member @${bank}/member.json --grant ${bank}=${bank}: --grant ${bank}=DE??${bankCodeOf(bank)}`,
   );
@@ -71,6 +78,13 @@ let keys = 0;
 export async function changeKey(bank: string, accounts: readonly string[]): Promise<void> {
   const name = `${bank}/new-${keys++}`;
   const { publicKey } = await run(`key create @${name}.key`);
+  if (hasManagers) {
+    const old = JSON.parse(textOf(keyFiles[bank] ?? "")).publicKey;
+    const line = `key change --add @${name}.key --remove ${old} --dir @${bank} --key @${bank}/manager.key`;
+    for (const replayed of [false, true]) expect(await run(line)).toMatchObject({ replayed, added: publicKey });
+    keyFiles[bank] = `${name}.key`;
+    return;
+  }
   await run(`cluster plan @${name}.plan --admit ${publicKey} --dir @a`);
   for (const signer of ["a", "b", "c"]) await run(`cluster sign @${name}.plan --home @${signer}`);
   await as("a", `cluster apply @${name}.plan`);

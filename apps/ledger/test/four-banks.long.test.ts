@@ -116,7 +116,13 @@ describe.runIf(hasPrograms("hledger"))("after three days of payments in a ledger
     site.file("named.csv", "id,from,to,amount,asset\nP1,b:1,c:1,7.00,EUR\n");
     const proven = ["import @wages.xml", "import @named.csv --batch-id march"];
     for (const line of proven) await as("b", line);
+    const bonus = (id: string, amount: string) => ({ id, to: "a:1", amount });
+    site.file("bonus.xml", pain001("b:1", [bonus("B1", "8.00")], dateOf(2), "EXPORT-1"));
+    site.file("bonus-2.xml", pain001("b:1", [bonus("B1", "8.00"), bonus("B2", "9.00")], dateOf(2), "EXPORT-2"));
+    await as("b", "import @bonus.xml --batch-id bonus");
     await decide("upgrade --strict");
+    const { rows } = await as("b", "import @bonus-2.xml");
+    expect(rows).toMatchObject([{ status: "replayed", code: "PAID_BY_OTHER_RUN" }, { status: "paid" }]);
     for (const step of [archive, prune]) {
       await step();
       for (const line of proven) expect(await as("b", line)).toMatchObject({ applied: 0 });

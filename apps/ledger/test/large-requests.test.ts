@@ -20,7 +20,9 @@ test.each([0, 3, 4, 500, 1_000])(
 test("a page that exceeds the budget of work is read in parts that cover each account once", async () => {
   const ask = async ({ offset, limit }: { offset: number; limit: number }) => {
     if (limit > 2) throw new NarsesError("APP_REJECTED", "too much", { code: "WORK_EXCEEDED" });
-    return Array.from({ length: limit }, (_, i) => offset + i);
+    return { result: Array.from({ length: limit }, (_, i) => offset + i) };
   };
-  expect((await inParts(ask, { offset: 10, limit: 7 })).flat()).toEqual([10, 11, 12, 13, 14, 15, 16]);
+  expect((await inParts(ask, { offset: 10, limit: 7 })).flatMap(({ answer }) => answer)).toEqual([
+    10, 11, 12, 13, 14, 15, 16,
+  ]);
 });

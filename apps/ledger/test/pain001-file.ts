@@ -31,15 +31,16 @@ function transferOf({ id = "NOTPROVIDED", to, amount, text, invoice }: CreditTra
   );
 }
 
-/** Returns a file that was created on `date` and asks for execution on that day. */
+/** Returns a file that asks for execution on `date`. */
 export function pain001(
   from: string,
   transfers: readonly CreditTransfer[],
   date = "2026-03-27",
   messageId = date,
+  created = date,
 ): string {
   return `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:pain.001.001.03"><CstmrCdtTrfInitn>
-<GrpHdr><MsgId>${messageId}</MsgId><CreDtTm>${date}T08:00:00</CreDtTm><NbOfTxs>${transfers.length}</NbOfTxs></GrpHdr>
+<GrpHdr><MsgId>${messageId}</MsgId><CreDtTm>${created}T08:00:00</CreDtTm><NbOfTxs>${transfers.length}</NbOfTxs></GrpHdr>
 <PmtInf><PmtMtd>TRF</PmtMtd><ReqdExctnDt>${date}</ReqdExctnDt>${partyOf("Dbtr", from)}
 ${transfers.map(transferOf).join("\n")}
 </PmtInf></CstmrCdtTrfInitn></Document>

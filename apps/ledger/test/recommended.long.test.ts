@@ -14,6 +14,7 @@ import {
   dateOf,
   makeHomes,
   prune,
+  RECOMMENDED,
   run,
   site,
   statement,
@@ -47,7 +48,7 @@ async function pay(round: number): Promise<void> {
 }
 
 test("four banks pay each order once, through a lost primary, a new key, pruning and a crash of all", async () => {
-  await makeHomes("--strict", "--reads application");
+  await makeHomes(RECOMMENDED);
   const replicas = await Promise.all(PARTIES.map(startReplica));
   for (const bank of PARTIES) {
     await as(bank, `account create ${accountOf(bank)}`);

@@ -1,6 +1,6 @@
 /** Plays a year of files on four real replicas, which prune, while the paying bank changes its key. */
 import { afterAll, expect, test } from "vitest";
-import { archive, as, beginDay, changeKey, connectedAs, found, prune, stop } from "./consortium.ts";
+import { archive, as, beginDay, changeKey, connectedAs, found, prune, RECOMMENDED, stop } from "./consortium.ts";
 import { FUNDS, PAYEES, PAYERS, YearOfFiles } from "./year-of-files.ts";
 
 afterAll(stop);
@@ -14,7 +14,7 @@ async function beginMonth(month: number): Promise<void> {
 
 test("no order of a year is paid twice, or left unpaid in silence", { timeout: 1_800_000 }, async () => {
   beginDay(0);
-  await found("--strict");
+  await found(RECOMMENDED);
   for (const id of PAYEES) await as("b", `account create ${id}`);
   for (const id of PAYERS) {
     await as("d", `account create ${id}`);
@@ -22,5 +22,5 @@ test("no order of a year is paid twice, or left unpaid in silence", { timeout: 1
   }
   const year = new YearOfFiles({ connected: (use) => connectedAs("d", use), beginMonth }, 9);
   await year.play();
-  expect(Object.keys(year.seen)).toHaveLength(6);
+  expect(Object.keys(year.seen)).toHaveLength(7);
 });

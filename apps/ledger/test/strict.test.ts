@@ -1,17 +1,15 @@
 /** Rules 5 on a bench, which keeps no blocks: orders, runs, grants of IBANs and stale plans. */
 import { expect, test } from "vitest";
-import type { Connection } from "../src/cli/connection.ts";
 import { requireRun } from "../src/import/announce.ts";
 import { payFile, prepareFile, type FileOptions } from "../src/import/file.ts";
 import { BY_CONTENT } from "../src/import/plan.ts";
 import { resultsCsv } from "../src/import/results.ts";
-import { createLedger } from "../src/state-machine/machine.ts";
 import { grantsProblem } from "../src/state-machine/names.ts";
-import { applied, GENESIS, hasher, LedgerOnABench, publicKeyOf, refused } from "./bench-ledger.ts";
-import { fakeLedgerClient } from "./fake-client.ts";
-import { approve, DAY_MS, found, member, owner, passes } from "./four-parties.ts";
+import { applied, GENESIS, LedgerOnABench, publicKeyOf, refused } from "./bench-ledger.ts";
+import { fakeConnection } from "./fake-client.ts";
+import { approve, DAY_MS, found, passes } from "./four-parties.ts";
 import { iban, pain001 } from "./pain001-file.ts";
-import { FUNDS, PAYEES, PAYERS, YearOfFiles } from "./year-of-files.ts";
+import { FUNDS, PAYEES, PAYERS } from "./year-of-files.ts";
 
 const opening = [{ asset: "EUR", amount: String(FUNDS / 100) }];
 const STRICT = {
@@ -23,37 +21,15 @@ const STRICT = {
     ...PAYEES.map((id) => ({ id, owner: publicKeyOf("bob") })),
   ],
 };
-const connectionTo = (bench: LedgerOnABench, who: string) =>
-  ({ ledger: fakeLedgerClient(bench, who), publicKey: publicKeyOf(who) }) as Connection;
 
 async function pay(bench: LedgerOnABench, text: string, flags: Partial<FileOptions> = {}, who = "bank") {
-  const connection = connectionTo(bench, who);
+  const connection = fakeConnection(bench, who);
   const options = { name: "file", asset: "EUR", signal: new AbortController().signal, ...flags };
   return (await payFile(connection.ledger, await prepareFile(connection, Buffer.from(text), options))).rows;
 }
 const table = (...rows: readonly string[]) => ["id,from,to,amount,asset,reference", ...rows].join("\n");
-const wages = (run: string, id = "E1") => pain001("d:1", [{ id, to: "b:1", amount: "5.00" }], "2026-03-27", run);
+const wages = (run: string, id = "E1") => pain001("d:1", [{ id, to: "b:1", amount: "5.00" }], "2023-11-14", run);
 const PAID = [{ status: "paid" }];
-
-test.each([1, 2, 3, 4])("a year of files agrees with the model (seed %i)", async (seed) => {
-  const bench = new LedgerOnABench(STRICT, createLedger(hasher));
-  let key = "bank";
-  const beginMonth = async (month: number) => {
-    bench.advance(30 * DAY_MS);
-    key = `key ${month}`;
-    for (const op of [member(key, "member"), ...PAYERS.map((id) => owner(id, key))]) applied(bench.apply("bank", op));
-  };
-  const year = new YearOfFiles({ connected: (use) => use(connectionTo(bench, key)), beginMonth }, seed);
-  await year.play();
-  expect(Object.keys(year.seen).sort()).toEqual([
-    "IDEMPOTENCY_CONFLICT",
-    "OVERDRAFT",
-    "kill",
-    "paid",
-    "replayed",
-    "unpaid",
-  ]);
-});
 
 test("a table needs a run, and not even the issuer's file creates money unasked", async () => {
   const bench = new LedgerOnABench(STRICT);
@@ -113,6 +89,7 @@ test("rows without ids may be equal or change places, but cannot change within t
     pain001(
       "d:1",
       amounts.map((amount) => ({ to: "b:1", amount })),
+      "2023-11-14",
     );
   await pay(bench, file("1.00", "1.00", "2.00"));
   await pay(bench, file("2.00", "1.00", "1.00"));
@@ -171,8 +148,7 @@ test("rules 4 know neither the strict choice nor grants of IBANs until they are 
   const bench = found(4);
   const decisions = [{ type: "strict.set" }, IBANS];
   for (const op of decisions) expect(refused(bench.apply("a", approve(op))).code).toBe("OPERATION_INVALID");
-  bench.machine.upgrade?.(bench.store(), 5);
-  bench.version = 5;
+  bench.upgrade(5);
   for (const op of decisions) expect(passes(bench, op, "a", "b")).toBe(true);
 });
 

@@ -1,4 +1,5 @@
 /** A client of the ledger, opened from command line options. */
+import type { QueryOptions } from "narses";
 import {
   CommandError,
   EXIT,
@@ -55,6 +56,24 @@ export async function requireThirdRules(ledger: LedgerClient): Promise<Approvals
   const problem = "this ledger still follows rules 2, which do not support this request";
   const advice = `Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}`;
   throw new CommandError("RULES_OLD", EXIT.refused, `${problem}. ${advice}`, {});
+}
+
+/** Returns the version of the rules in force. */
+export async function rulesOfLedger(ledger: LedgerClient, options: QueryOptions = {}): Promise<number> {
+  try {
+    return (await ledger.ask({ type: "approvals" }, options)).result.rules ?? 2;
+  } catch (error) {
+    // Rules 1 do not know this question.
+    if (refusalOf(error)?.code !== "OPERATION_INVALID") throw error;
+    return 1;
+  }
+}
+
+/** @throws CommandError RULES_OLD unless the ledger follows rules 6, which `what` needs. */
+export async function requireSixthRules(ledger: LedgerClient, what: string): Promise<void> {
+  if ((await rulesOfLedger(ledger)) >= 6) return;
+  const advice = `Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}`;
+  throw new CommandError("RULES_OLD", EXIT.refused, `${what} needs rules 6. ${advice}`, {});
 }
 
 /** Opens a connection, runs `use` and always closes the connection. */

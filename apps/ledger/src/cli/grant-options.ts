@@ -1,7 +1,7 @@
 /** Turns the options `--grant` and `--quota-accounts` into the parties of a ledger. */
 import type { MemberFile } from "narses";
 import { integerOption, usage, type Command } from "narses/cli";
-import { prefix as prefixSchema } from "../state-machine/fields.ts";
+import { prefix as prefixSchema, publicKey } from "../state-machine/fields.ts";
 import { ACCOUNTS_MAX, ACCOUNTS_PER_PARTY } from "../state-machine/limits.ts";
 import { grantsProblem } from "../state-machine/names.ts";
 import type { Party } from "../state-machine/operations.ts";
@@ -26,16 +26,15 @@ export const addGrantOptions = (command: Command): Command =>
       integerOption(0, ACCOUNTS_MAX),
     );
 
-export const partyOf = ({
-  name,
-  adminKey,
-  clientKeys = [],
-}: Pick<MemberFile, "name" | "adminKey"> & Partial<MemberFile>): Party => ({
-  name,
-  keys: [...new Set([adminKey, ...clientKeys])],
-  prefixes: [],
-  accountsMax: ACCOUNTS_PER_PARTY,
-});
+/** Under rules 6, the key that `member new --manager` has added to a member's file is that party's manager. */
+export function partyOf(
+  { name, adminKey, clientKeys = [] }: Pick<MemberFile, "name" | "adminKey"> & Partial<MemberFile>,
+  rules: number,
+): Party {
+  const manager = rules >= 6 ? clientKeys[0] : undefined;
+  const keys = [...new Set([adminKey, ...clientKeys])].filter((key) => key !== manager);
+  return { name, keys, prefixes: [], accountsMax: ACCOUNTS_PER_PARTY, ...(manager !== undefined && { manager }) };
+}
 
 /** @throws CommandError USAGE for an unknown party, an invalid prefix, or prefixes of two parties that look alike. */
 export function withGrants(parties: readonly Party[], { grant = [], quotaAccounts }: GrantFlags): readonly Party[] {
@@ -67,4 +66,26 @@ export function withGrants(parties: readonly Party[], { grant = [], quotaAccount
   const problem = grantsProblem(granted);
   if (problem !== undefined) throw usage(`the grants must not ${problem}`, "grant");
   return granted;
+}
+
+/** Returns why these grants need rules 6, if they do. */
+export function needOfSixthRules(parties: readonly Party[]): string | undefined {
+  if (parties.some(({ manager }) => manager !== undefined)) return "a manager";
+  return grantsProblem(parties, 5) === undefined
+    ? undefined
+    : "a grant of IBANs that look like those of another country";
+}
+
+/** @throws CommandError USAGE for an unknown party or an invalid key. */
+export function withManagers(parties: readonly Party[], texts: readonly string[] = []): readonly Party[] {
+  const managers = new Map<string, string>();
+  for (const text of texts) {
+    const [name, key] = [text.slice(0, -65), text.slice(-64)];
+    if (text.at(-65) !== "=" || !publicKey.safeParse(key).success || !parties.some((party) => party.name === name)) {
+      const names = parties.map((party) => party.name).join(", ") || "none yet";
+      throw usage(`--manager ${JSON.stringify(text)} must be PARTY=PUBLIC_KEY; the parties are ${names}`, "manager");
+    }
+    managers.set(name, key);
+  }
+  return parties.map((party) => (managers.has(party.name) ? { ...party, manager: managers.get(party.name) } : party));
 }

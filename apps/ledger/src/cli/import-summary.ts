@@ -1,6 +1,6 @@
 /** Formats the preview that an import prints before it starts and the summary that it prints at the end. */
 import { count, fields, plural, seconds, visible, type Output } from "narses/cli";
-import { formatForPeople, formatMinor, parseAmount } from "../amount.ts";
+import { formatForPeople, formatMinor, parseAmount, signedMinor } from "../amount.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import { PROBLEMS_SHOWN_MAX } from "../csv/payment-table.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
@@ -9,15 +9,13 @@ import type { Overdraft } from "../import/overdrafts.ts";
 import { BY_CONTENT, type ImportPlan } from "../import/plan.ts";
 import { GUESSED, type RowResult } from "../import/results.ts";
 
-/**
- * The sum of all balances of an asset before and after the import, including the issuance account. All amounts are
- * decimal text.
- */
+/** What a file moves of one asset. All amounts are decimal text. */
 export interface SumLine {
   readonly asset: string;
+  /** @deprecated These three state what double entry guarantees, for older scripts. `totals` measures the sum. */
   readonly before: string;
   readonly after: string;
-  readonly unchanged: boolean;
+  readonly unchanged: true;
   /** Total of the file's payments. */
   readonly moved: string;
   readonly supply: string;
@@ -62,7 +60,10 @@ export function previewOf({ accounts, paid, overdrafts }: ImportPlan, decimals: 
 }
 
 /** Returns the lines of the preview, which are none if there is nothing to report. */
-export function previewText({ opens, issues, overdrafts, paidBefore }: Preview): readonly string[] {
+export function previewText(
+  { opens, issues, overdrafts, paidBefore }: Preview,
+  { isStrict }: ImportPlan,
+): readonly string[] {
   const money = Object.entries(issues)
     .map(([asset, amount]) => `${amount} ${asset}`)
     .join(" and ");
@@ -86,7 +87,7 @@ export function previewText({ opens, issues, overdrafts, paidBefore }: Preview):
       ? []
       : [
           `does not repeat ${plural(paidBefore, "payment")} that an earlier import made ` +
-            "(if the file is due once more, give it a new --batch-id)",
+            `(if the file is due once more, give it a new --batch-id${isStrict === true ? " and add --repeat" : ""})`,
         ]),
   ];
 }
@@ -103,6 +104,12 @@ export function guessesIn(rows: readonly RowResult[]): readonly LineProblem[] {
     ),
   );
 }
+
+/** Warns of each row that is paid with a remark. The file's own remarks already say that it asks for a later date. */
+export const remarksIn = (rows: readonly RowResult[]): readonly LineProblem[] =>
+  rows
+    .filter(({ status, code }) => status !== "refused" && ![undefined, GUESSED.code, "PAID_EARLY"].includes(code))
+    .map(({ line, id, message }) => lineProblem(line, `payment ${id}: ${message}`));
 
 export interface ImportSummary {
   readonly file: string;
@@ -134,18 +141,13 @@ export function summaryText({ file, results, plan, report, sums }: ImportSummary
   ];
   const unpaid = results.filter(({ status }) => status === "unpaid").length;
   if (unpaid > 0) rows.push(["unpaid", `${output.style("red", count(unpaid))} (--results FILE lists them)`]);
+  const early = results.filter(({ code }) => code === "PAID_EARLY").length;
+  if (early > 0) rows.push(["early", `${plural(early, "payment")} made before the requested date`]);
   if (report.waited > 0)
     rows.push(["waited", `${plural(report.waited, "payment")} lacked funds at first and succeeded on a retry`]);
   if (report.firstBlock !== undefined) rows.push(["blocks", `${report.firstBlock} to ${String(report.lastBlock)}`]);
-  for (const sum of sums) {
-    rows.push(["file total", `${sum.moved} ${sum.asset}`]);
-    rows.push([
-      "sum",
-      sum.unchanged
-        ? `all balances in ${sum.asset} add up to ${sum.after}, as before; ${sum.supply} in circulation`
-        : output.style("red", `all balances in ${sum.asset} added up to ${sum.before}, now ${sum.after}`),
-    ]);
-  }
+  for (const { moved, asset, supply } of sums)
+    rows.push(["file total", `${moved} ${asset}, of ${supply} in circulation`]);
   const refused = report.refused
     .slice(0, PROBLEMS_SHOWN_MAX)
     .map(
@@ -156,23 +158,18 @@ export function summaryText({ file, results, plan, report, sums }: ImportSummary
   return [fields(rows), ...(refused.length > 0 ? ["", "refused:", ...refused, ...more] : [])].join("\n");
 }
 
-/** Adds up an asset's balances after the import and compares the sum with the earlier one. */
-export async function sumLine(
-  ledger: LedgerClient,
-  asset: string,
-  known: { readonly before: bigint; readonly moved: bigint },
-): Promise<SumLine> {
-  const { minor, decimals } = await ledger.sum(asset);
-  const { result } = await ledger.ask({ type: "assets" });
-  const supply = parseAmount(result.assets.find(({ code }) => code === asset)?.supply ?? "0", decimals, {
-    zeroAllowed: true,
+export async function sumLines(ledger: LedgerClient, totals: ImportPlan["totals"]): Promise<readonly SumLine[]> {
+  const { assets } = (await ledger.ask({ type: "assets" })).result;
+  return [...totals].map(([asset, moved]) => {
+    const { decimals = 0, supply = "0" } = assets.find(({ code }) => code === asset) ?? {};
+    const zero = formatMinor(0n, decimals);
+    return {
+      asset,
+      before: zero,
+      after: zero,
+      unchanged: true,
+      moved: formatForPeople(moved, decimals),
+      supply: formatForPeople(signedMinor(supply, decimals), decimals),
+    };
   });
-  return {
-    asset,
-    before: formatMinor(known.before, decimals),
-    after: formatMinor(minor, decimals),
-    unchanged: minor === known.before,
-    moved: formatForPeople(known.moved, decimals),
-    supply: formatForPeople(supply.ok ? supply.minor : 0n, decimals),
-  };
 }

@@ -30,7 +30,7 @@ Exit status:
   130 interrupted
 
 Start here:
-  $ narses-ledger init ./bank --strict && export NARSES_DIR=./bank
+  $ narses-ledger init ./bank --strict --rules 6 && export NARSES_DIR=./bank
   $ for i in 0 1 2 3; do narses-ledger start --home ./bank/replica-$i --log-file ./bank/replica-$i.log & done
   $ narses-ledger account create alice --asset EUR --opening 1000.00
   $ narses-ledger account create bob
@@ -112,11 +112,15 @@ const COMMANDS: readonly Register[] = [
     "give each party its own account names",
     async () => (await import("./commands/grants.ts")).addGrants,
   ),
-  lazily("key", "create client key files", async () => (await import("./commands/governance.ts")).addKey),
+  lazily(
+    "key",
+    "create client key files, and change the keys of a party",
+    async () => (await import("./commands/key.ts")).addKey,
+  ),
   lazily(
     "totals",
     "show the supply of every asset, and check that all balances add up to zero",
-    async () => (await import("./commands/governance.ts")).addTotals,
+    async () => (await import("./commands/totals.ts")).addTotals,
   ),
   lazily(
     "audit",

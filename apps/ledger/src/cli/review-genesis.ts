@@ -16,11 +16,12 @@ function requireOwnName({ members }: LedgerGenesis, { name, adminKey }: Party): 
   });
 }
 
-/** A foreign key among a party's keys could open and own accounts under its prefixes. */
-function requireOwnKeys({ parties }: LedgerGenesis, party: Party): void {
+/** A foreign key among a party's keys could open and own accounts under its prefixes, and a manager could take all. */
+function requireOwnKeys({ parties, ledger }: LedgerGenesis, party: Party): void {
   if (parties === undefined) return;
-  const listed = parties.find(({ name }) => name === party.name)?.keys ?? [];
-  if (listed.toSorted().join() === partyOf(party).keys.toSorted().join()) return;
+  const { keys = [], manager } = parties.find(({ name }) => name === party.name) ?? {};
+  const own = partyOf(party, ledger);
+  if (keys.toSorted().join() === own.keys.toSorted().join() && manager === own.manager) return;
   const problem = `the grants must list the party ${JSON.stringify(party.name)} with exactly the keys of your member.json`;
   throw new NarsesError("CONFIG_INVALID", `${problem}. Do not join this cluster file; ask for a new one`, {
     field: "genesis.parties",
@@ -69,6 +70,9 @@ export function reviewGenesis(cluster: ClusterConfig, party: Party): readonly Fi
         "grant",
         `${JSON.stringify(name)} may open ${accountsMax} accounts under ${prefixes.join(", ") || "no prefix"}`,
       ],
+    ),
+    ...parties.flatMap(({ name, manager }): readonly Finding[] =>
+      manager === undefined ? [] : [["manager", `${manager} adds and removes the keys of ${JSON.stringify(name)}`]],
     ),
     [
       "imports",

@@ -1,9 +1,10 @@
 /** Checks all accounts and reservations, and reports the invariants that are violated. */
-import { parseAmount } from "../amount.ts";
-import type { Broken } from "../state-machine/invariants.ts";
-import { LIST_MAX, SUM_MAX } from "../state-machine/limits.ts";
+import { signedMinor } from "../amount.ts";
+import type { AuditAnswer, Broken } from "../state-machine/invariants.ts";
+import { LIST_MAX } from "../state-machine/limits.ts";
+import type { ReservationAnswer } from "../state-machine/questions.ts";
 import type { LedgerClient } from "./ledger-client.ts";
-import { inParts } from "./pages.ts";
+import { allPages, type ReadPages } from "./pages.ts";
 
 export interface Audit {
   readonly accounts: number;
@@ -12,38 +13,75 @@ export interface Audit {
   readonly broken: readonly Broken[];
 }
 
-const pages = (total: number, size: number): readonly number[] =>
-  Array.from({ length: Math.max(1, Math.ceil(total / size)) }, (_, i) => i * size);
+/** Returns, for each asset, what the accounts have gained since their pages were read. */
+type PaidMeanwhile = (read: ReadPages) => Promise<ReadonlyMap<string, bigint>>;
 
-/** Audits the ledger. The result is exact only if no payments are made during the audit. */
-export async function auditLedger(ledger: LedgerClient): Promise<Audit> {
-  const { result: summary } = await ledger.ask({ type: "summary" });
-  const { result: first } = await ledger.ask({ type: "reservations", offset: 0, limit: 1 });
-  // These questions are sent in one turn of the event loop, so they span as few blocks as their work allows.
-  const [accounts, reservations] = await Promise.all([
-    Promise.all(
-      pages(summary.accounts, SUM_MAX).map((offset) =>
-        inParts((page) => ledger.ask({ type: "audit", ...page }), { offset, limit: SUM_MAX }),
-      ),
-    ).then((parts) => parts.flat()),
-    Promise.all(
-      pages(first.total, LIST_MAX).map((offset) => ledger.ask({ type: "reservations", offset, limit: LIST_MAX })),
-    ),
-  ]);
-  const open = reservations.flatMap(({ result }) => result.reservations).filter(({ status }) => status === "reserved");
-  const broken = accounts.flatMap(({ result }) => result.broken);
-  for (const { code, decimals } of summary.assets) {
-    const total = (of: "balances" | "reserved"): bigint =>
-      accounts.reduce(
-        (sum, { result }) => sum + BigInt(result.assets.find(({ asset }) => asset === code)?.[of] ?? "0"),
-        0n,
-      );
-    const promised = open.reduce((sum, { asset, amount }) => {
-      const parsed = parseAmount(amount, decimals);
-      return asset === code && parsed.ok ? sum + parsed.minor : sum;
-    }, 0n);
-    if (total("balances") !== 0n) broken.push({ invariant: "balanced", asset: code });
-    if (total("reserved") !== promised) broken.push({ invariant: "reserved", asset: code });
+async function allReservations(ledger: LedgerClient): Promise<readonly ReservationAnswer[]> {
+  const { total } = (await ledger.ask({ type: "reservations", offset: 0, limit: 1 })).result;
+  const pages = Array.from({ length: Math.ceil(total / LIST_MAX) }, (_, i) =>
+    ledger.ask({ type: "reservations", offset: i * LIST_MAX, limit: LIST_MAX }),
+  );
+  return (await Promise.all(pages)).flatMap(({ result }) => result.reservations);
+}
+
+/**
+ * Returns the assets in which some account has not reserved what its open reservations say. It leaves out each account
+ * with a reservation that began or ended while the accounts were read.
+ */
+async function wronglyReserved(
+  ledger: LedgerClient,
+  decimals: ReadonlyMap<string, number>,
+): Promise<ReadonlySet<string>> {
+  const differences = new Map<string, { readonly id: string; readonly asset: string; readonly minor: bigint }>();
+  const add = (id: string, asset: string, amount: string, sign: bigint): void => {
+    const { minor = 0n } = differences.get(`${id} ${asset}`) ?? {};
+    differences.set(`${id} ${asset}`, {
+      id,
+      asset,
+      minor: minor + sign * signedMinor(amount, decimals.get(asset) ?? 0),
+    });
+  };
+  const before = await allReservations(ledger);
+  for await (const { id, holdings } of ledger.accounts()) {
+    for (const { asset, reserved } of holdings)
+      if (reserved !== undefined && decimals.has(asset)) add(id, asset, reserved, 1n);
   }
-  return { accounts: summary.accounts, reservations: first.total, broken };
+  const busy = new Set<string>();
+  for (const [i, { from, asset, amount, status }] of (await allReservations(ledger)).entries()) {
+    if (before[i]?.status !== status) busy.add(from);
+    else if (status === "reserved" && decimals.has(asset)) add(from, asset, amount, -1n);
+  }
+  const wrong = [...differences.values()].filter(({ id, minor }) => minor !== 0n && !busy.has(id));
+  return new Set(wrong.map(({ asset }) => asset));
+}
+
+/** Audits the ledger. The totals are compared first, and a difference counts only if no recent operation explains it. */
+export async function auditLedger(ledger: LedgerClient, paidMeanwhile: PaidMeanwhile): Promise<Audit> {
+  const { result: summary, seq: first } = await ledger.ask({ type: "summary" });
+  const [pages, reservations] = await Promise.all([
+    allPages<{ readonly type: "audit" }, AuditAnswer>(
+      (question) => ledger.ask(question),
+      { type: "audit" },
+      summary.accounts,
+    ),
+    allReservations(ledger),
+  ]);
+  const decimals = new Map(summary.assets.map((asset) => [asset.code, asset.decimals]));
+  const total = (code: string, of: "balances" | "reserved"): bigint =>
+    pages.reduce((sum, { answer }) => sum + BigInt(answer.assets.find(({ asset }) => asset === code)?.[of] ?? "0"), 0n);
+  const promised = (code: string): bigint =>
+    reservations
+      .filter(({ asset, status }) => asset === code && status === "reserved")
+      .reduce((sum, { amount }) => sum + signedMinor(amount, decimals.get(code) ?? 0), 0n);
+  const codes = [...decimals.keys()];
+  const isBalanced = codes.every((code) => total(code, "balances") === 0n);
+  const gains = isBalanced ? undefined : await paidMeanwhile({ first, pages });
+  const isAsPromised = codes.every((code) => total(code, "reserved") === promised(code));
+  const unreserved = isAsPromised ? undefined : await wronglyReserved(ledger, decimals);
+  const broken = pages.flatMap(({ answer }) => answer.broken);
+  for (const asset of codes) {
+    if (total(asset, "balances") + (gains?.get(asset) ?? 0n) !== 0n) broken.push({ invariant: "balanced", asset });
+    if (unreserved?.has(asset) === true) broken.push({ invariant: "reserved", asset });
+  }
+  return { accounts: summary.accounts, reservations: reservations.length, broken };
 }

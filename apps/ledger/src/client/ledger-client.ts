@@ -8,9 +8,10 @@ import type { AssetCreated, MemberSet } from "../state-machine/governance.ts";
 import type { GrantsSet } from "../state-machine/grants.ts";
 import type { IssuerSet, OwnerSet } from "../state-machine/keys.ts";
 import type { LegsPosted } from "../state-machine/legs.ts";
+import type { KeysChanged } from "../state-machine/managers.ts";
 import type { AuditAnswer } from "../state-machine/invariants.ts";
-import { LIST_MAX, SUM_MAX } from "../state-machine/limits.ts";
-import { inParts } from "./pages.ts";
+import { LIST_MAX } from "../state-machine/limits.ts";
+import { allPages, type ReadPages } from "./pages.ts";
 import type { LedgerOperation, LedgerQuestion } from "../state-machine/operations.ts";
 import type { StrictSet } from "../state-machine/orders.ts";
 import type {
@@ -18,6 +19,7 @@ import type {
   AccountsAnswer,
   ApprovalsAnswer,
   AssetAnswer,
+  EqualOrderAnswer,
   GrantsAnswer,
   MemberAnswer,
   OrderAnswer,
@@ -70,6 +72,7 @@ export interface Results {
   readonly "grants.set": GrantsSet;
   readonly "strict.set": StrictSet;
   readonly "run.begin": RunAnswer;
+  readonly "keys.change": KeysChanged;
 }
 interface Answers {
   readonly account: AccountAnswer;
@@ -85,6 +88,7 @@ interface Answers {
   readonly grants: GrantsAnswer;
   readonly order: OrderAnswer;
   readonly run: RunAnswer;
+  readonly "equal-order": EqualOrderAnswer;
 }
 export type OperationByType = {
   readonly [T in LedgerOperation["type"]]: Extract<LedgerOperation, { readonly type: T }>;
@@ -105,10 +109,8 @@ const compact = <T extends object>(value: T): T =>
 
 /** The sum of the balances of one asset over all accounts. */
 export interface AssetSum {
-  readonly asset: string;
-  readonly decimals: number;
   readonly minor: bigint;
-  readonly accounts: number;
+  readonly pages: ReadPages;
 }
 
 /**
@@ -184,25 +186,12 @@ export class LedgerClient {
 
   /**
    * Adds up every balance of an asset, including its issuance account. The sum is 0 unless money was created or lost.
-   * It is exact only if no payments are made during the call.
+   * If payments are made during the call, `paidMeanwhile` must correct it.
    */
   async sum(asset: string): Promise<AssetSum> {
-    const [first, ...more] = await inParts((page) => this.ask({ type: "sum", asset, ...page }), {
-      offset: 0,
-      limit: SUM_MAX,
-    });
-    const offsets: number[] = [];
-    for (let offset = SUM_MAX; offset < first.result.total; offset += SUM_MAX) offsets.push(offset);
-    // These questions are sent in one turn of the event loop, so they span as few blocks as their work allows.
-    const rest = await Promise.all(
-      offsets.map((offset) => inParts((page) => this.ask({ type: "sum", asset, ...page }), { offset, limit: SUM_MAX })),
-    );
-    const parts = [first, ...more, ...rest.flat()].map((part) => part.result);
-    return {
-      asset,
-      decimals: first.result.decimals,
-      minor: parts.reduce((sum, part) => sum + BigInt(part.minor), 0n),
-      accounts: parts.reduce((sum, part) => sum + part.counted, 0),
-    };
+    const { result, seq: first } = await this.ask({ type: "summary" });
+    const fields = { type: "sum", asset } as const;
+    const pages = await allPages<typeof fields, SumAnswer>((question) => this.ask(question), fields, result.accounts);
+    return { minor: pages.reduce((sum, { answer }) => sum + BigInt(answer.minor), 0n), pages: { first, pages } };
   }
 }

@@ -17,7 +17,7 @@ import { parseAmount } from "../amount.ts";
 import { REFERENCE_LENGTH_MAX } from "../state-machine/limits.ts";
 import { ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
 import { isTimeOfDay } from "./date.ts";
-import { idFault } from "./id-fault.ts";
+import { asAscii, idFault } from "./id-fault.ts";
 import { oneLine } from "./memo.ts";
 import type { PlainDecimal } from "./number.ts";
 import { quoted } from "./problem.ts";
@@ -27,7 +27,7 @@ import { visible } from "narses/cli";
 export interface Payment {
   readonly line: number;
   /**
-   * The payment's id, which is unique within the file. If the file has no ids, it is derived from the line's content.
+   * The payment's id, which is unique among the rows of its payer. If the file has no ids, it is derived from the line's content.
    */
   readonly id: string;
   readonly from: string;
@@ -85,9 +85,9 @@ export const HOME_BANK = "HOME";
 const NO_PAYMENT = "if the line is not a payment (a total, for example), remove it";
 
 /** Returns what is wrong with an id or account number, if anything. */
-function idProblem(value: string): string | undefined {
+function idProblem(value: string, checked: string = value): string | undefined {
   if (value === "") return `is empty; ${NO_PAYMENT}`;
-  const fault = idFault(value, "._-");
+  const fault = idFault(checked, "._-");
   return fault === undefined ? undefined : `is ${quoted(value)}, which is not a valid id: ${fault}`;
 }
 
@@ -174,8 +174,9 @@ function check(
   row: Row,
   options: FormatOptions,
 ): ReadRow {
+  const problemOfId = idProblem(parts.id[1], asAscii(parts.id[1]));
+  if (problemOfId !== undefined) return wrong(parts.id, problemOfId);
   for (const [column, value] of [
-    parts.id,
     [parts.from.column, parts.from.account],
     [parts.to.column, parts.to.account],
   ] as const) {
@@ -270,7 +271,7 @@ const transfers: PaymentFormat = {
     const id = cellOf("id");
     const from = cellOf("from");
     const to = cellOf("to");
-    const problem = idProblem(id[1]);
+    const problem = idProblem(id[1], asAscii(id[1]));
     if (problem !== undefined) return wrong(id, problem);
     for (const side of [from, to]) {
       const fault = idFault(side[1]);

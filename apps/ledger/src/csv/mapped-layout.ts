@@ -14,7 +14,7 @@ import {
   type ReadRow,
   type Row,
 } from "./formats.ts";
-import { characterName, idFault } from "./id-fault.ts";
+import { asAscii, characterName, idFault } from "./id-fault.ts";
 import { columnsOf, partsOf, type Mapping, type Source } from "./mapping.ts";
 import { quoted } from "./problem.ts";
 import { asciiOf, textOf } from "./resaved.ts";
@@ -185,13 +185,13 @@ function readMapped(
   const sides = parties(row, m, moved.pays);
   if ("reason" in sides) return sides;
   const id = m.id === undefined ? "" : row.cell(m.id);
-  const [foreign] = /[^ -~]/u.exec(id) ?? [];
+  const [foreign] = /[^ -~]/u.exec(asAscii(id)) ?? [];
   if (m.id !== undefined && foreign !== undefined)
     return {
       field: columnOf(m.id),
-      reason: `is ${quoted(id)}, which has ${characterName(foreign)}; use only ASCII in an id`,
+      reason: `is ${quoted(id)}, which has ${characterName(foreign)}; use only letters, digits and the marks of ASCII in an id`,
     };
-  if (m.id !== undefined && !/^[!-9;-~]{1,64}$/.test(id))
+  if (m.id !== undefined && !/^[!-9;-~]{1,64}$/.test(asAscii(id)))
     return {
       field: m.id,
       reason: `is ${quoted(id)}; an id has 1 to 64 printable characters without spaces and colons`,

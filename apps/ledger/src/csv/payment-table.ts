@@ -29,6 +29,8 @@ export interface PaymentFileOptions extends FormatOptions {
   readonly mapping?: Mapping | undefined;
   /** The text encoding. By default it is inferred from the bytes. */
   readonly encoding?: string | undefined;
+  /** Whether rows of different payers may share an id, as they may in a strict ledger. */
+  readonly idsPerPayer?: boolean | undefined;
 }
 
 /** The maximum number of problems that a message shows. The rest are only counted. */
@@ -129,7 +131,7 @@ interface Reading {
   /** Returns the index of a column, or −1 if the file lacks it. */
   readonly positionOf: (column: string) => number;
   readonly mark: DecimalMark | undefined;
-  readonly options: FormatOptions;
+  readonly options: PaymentFileOptions;
 }
 
 function positionsOf(header: CsvRow): (column: string) => number {
@@ -209,8 +211,9 @@ function readRows(reading: Reading): {
       problems.push(read);
       continue;
     }
-    const earlier = lineOfId.get(textOf(read.id));
-    if (earlier === undefined) lineOfId.set(textOf(read.id), row.line);
+    const name = reading.options.idsPerPayer === true ? `${read.from} ${textOf(read.id)}` : textOf(read.id);
+    const earlier = lineOfId.get(name);
+    if (earlier === undefined) lineOfId.set(name, row.line);
     else {
       const reason = `${visible(read.id)} was used on line ${earlier} already; every payment needs its own id`;
       problems.push({ line: row.line, column: positionOf(idColumn ?? "") + 1, field: idColumn, reason });

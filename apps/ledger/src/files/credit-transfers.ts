@@ -28,13 +28,11 @@ const ID_LENGTH_MAX = 64;
 const NO_DATE = "0000-00-00";
 
 /** Returns the end-to-end id, or else the instruction id, or else "". */
-function idOf({ leaves }: Group): string {
-  const id =
-    [leaves.get("PmtId/EndToEndId"), leaves.get("PmtId/InstrId")].find(
-      (text) => text !== undefined && text !== NO_ID,
-    ) ?? "";
-  return escapedId(id);
-}
+const writtenIdOf = ({ leaves }: Group): string =>
+  [leaves.get("PmtId/EndToEndId"), leaves.get("PmtId/InstrId")].find((text) => text !== undefined && text !== NO_ID) ??
+  "";
+
+const idOf = (transfer: Group): string => escapedId(writtenIdOf(transfer));
 
 /** Turns 12.50000 into 12.50. The format allows five decimals. */
 const withoutZeros = (amount: string): string => amount.replace(/^(\d+\.\d\d(?:\d*[1-9])?)0+$/, "$1");
@@ -97,8 +95,11 @@ function readTransfer(transfer: Group, group: PaymentGroup, reading: Reading): P
     };
   }
   const id = idOf(transfer);
-  if (id.length > ID_LENGTH_MAX)
-    return { field: "PmtId/EndToEndId", reason: `${quoted(id)} is longer than ${ID_LENGTH_MAX} characters` };
+  if ([...writtenIdOf(transfer)].length > ID_LENGTH_MAX)
+    return {
+      field: "PmtId/EndToEndId",
+      reason: `${quoted(writtenIdOf(transfer))} is longer than ${ID_LENGTH_MAX} characters`,
+    };
   const text = splitText(remittanceOf(transfer, TEXTS));
   const read = checkPayment(
     {

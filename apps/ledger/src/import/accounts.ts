@@ -61,12 +61,18 @@ export async function existingOf(
   return existing;
 }
 
+export interface Accounts {
+  readonly present: ReadonlyMap<string, AccountAnswer>;
+  /** The accounts that the import opens. */
+  readonly opened: ReadonlySet<string>;
+  readonly mayPayFrom: (account: AccountAnswer) => boolean;
+  readonly isDisputed: (account: AccountAnswer) => boolean;
+}
+
 /** Returns the payments that the ledger will refuse because of the state of their accounts, in the order of its checks. */
 export function blockedPayments(
   payments: readonly Payment[],
-  accounts: ReadonlyMap<string, AccountAnswer>,
-  opened: ReadonlySet<string>,
-  publicKey: string,
+  { present: accounts, opened, mayPayFrom, isDisputed }: Accounts,
 ): readonly RefusedPayment[] {
   // A journal's row with an issuance account becomes an issue or a redemption, which only the issuer's key can make.
   const isIssuance = (id: string): boolean => id.startsWith(ISSUANCE_PREFIX);
@@ -78,12 +84,15 @@ export function blockedPayments(
       { payment, code, message: `account ${problem}` },
     ];
     if (isUnknown(from)) return refusal("ACCOUNT_UNKNOWN", `${from} does not exist`);
-    if (payer !== undefined && payer.owner !== publicKey)
-      return refusal("NOT_ALLOWED", `${from} belongs to another key`);
+    if (payer !== undefined && !mayPayFrom(payer)) return refusal("NOT_ALLOWED", `${from} belongs to another key`);
     if (payer?.closed === true) return refusal("ACCOUNT_CLOSED", `${from} is closed`);
     if (payer?.frozen === true) return refusal("ACCOUNT_FROZEN", `${from} is frozen`);
     if (isUnknown(to)) return refusal("ACCOUNT_UNKNOWN", `${to} does not exist`);
-    return payee?.closed === true ? refusal("ACCOUNT_CLOSED", `${to} is closed`) : [];
+    if (payee?.closed === true) return refusal("ACCOUNT_CLOSED", `${to} is closed`);
+    const isOfAnother = payee !== undefined && isDisputed(payee);
+    return isOfAnother
+      ? refusal("ACCOUNT_DISPUTED", `${to} lies under the prefix of a party that does not own it`)
+      : [];
   });
 }
 
@@ -138,6 +147,8 @@ export async function doubtfulAccounts(
   const knownWithPunctuation = new SimilarIds(compared, folded);
   const numbers = withoutBank({ payments, existing });
   const inFile = typosInFile(payments, compared);
+  const firstLines = new Map<string, number>();
+  for (const { line, from, to } of payments.toReversed()) firstLines.set(from, line).set(to, line);
   const problems: LineProblem[] = [];
   const warnings: LineProblem[] = [];
   for (const { id } of accounts) {
@@ -154,7 +165,7 @@ export async function doubtfulAccounts(
       isReformatted(id) && ", and its number looks changed by a spreadsheet.",
     ].find((text) => text !== false);
     if (!forbidden && suspicion === undefined) continue;
-    const line = payments.find(({ from, to }) => from === id || to === id)?.line ?? 1;
+    const line = firstLines.get(id) ?? 1;
     const finding = `there is no account ${id}, which ${payers.has(id) ? "pays" : "is paid"}${suspicion ?? ";"}`;
     const isRefused =
       number !== undefined ||

@@ -74,6 +74,15 @@ export function refuseNewIds(run: string): never {
   throw new CommandError("RUN_REPEATED", EXIT.refused, text, { field: "batch-id" });
 }
 
+/** Some programs give every export the same MsgId, and next month's wages would pass for those that are paid. */
+export function refuseReusedName(run: string, paidMs: number): never {
+  const text =
+    `run ${run} paid orders of this file on ${new Date(paidMs).toISOString().slice(0, 10)}, long before the file was created, ` +
+    "so its MsgId may have been used again. If its payments are new, give them a name with --batch-id NAME. " +
+    `If it corrects that run, pass --batch-id ${run}. Nothing was paid`;
+  throw new CommandError("RUN_REPEATED", EXIT.refused, text, { field: "batch-id" });
+}
+
 /** @throws CommandError RUN_REPEATED or RUN_CHANGED, if another import has begun since this one looked. */
 export async function announce(ledger: LedgerClient, files: readonly RunFile[], options: SubmitOptions): Promise<void> {
   const begin = async (file: RunFile): Promise<void> => {

@@ -1,6 +1,6 @@
 /** Imports the bytes of a payment file in two steps. The first changes nothing, and the second pays. */
 import { CommandError, EXIT, plural, usage, visible } from "narses/cli";
-import type { Connection } from "../cli/connection.ts";
+import { rulesOfLedger, type Connection } from "../cli/connection.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
 import { PROBLEMS_SHOWN_MAX, type PaymentFile, type PaymentFileOptions } from "../csv/payment-table.ts";
@@ -11,7 +11,8 @@ import { requireRun } from "./announce.ts";
 import { runImport, type ImportOptions, type ImportReport } from "./importer.ts";
 import { BATCH_ID_PATTERN, BY_CONTENT } from "./plan.ts";
 import { prepareImport, type Prepared } from "./prepare.ts";
-import { resultsOf, type RowResult, type Settled } from "./results.ts";
+import type { Settled } from "./remarks.ts";
+import { resultsOf, type RowResult } from "./results.ts";
 
 /** What a new paying account receives by default, unless the ledger is strict. */
 export const OPENING_BALANCE = "10000.00";
@@ -26,6 +27,7 @@ export interface FileOptions extends Omit<PaymentFileOptions, "decimals"> {
   readonly overdrafts?: boolean | undefined;
   readonly repeat?: boolean | undefined;
   readonly reportOnly?: boolean | undefined;
+  readonly dryRun?: boolean | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -71,7 +73,7 @@ export async function prepareFile(
   if (since === undefined && !BATCH_ID_PATTERN.test(batchId))
     throw usage("--batch-id must have 1 to 48 characters from A-Z a-z 0-9 . _ -", "batch-id");
   const decimals = new Map(assets.map((asset) => [asset.code, asset.decimals]));
-  const parsed = readPaymentFile(bytes, { ...options, decimals });
+  const parsed = readPaymentFile(bytes, { ...options, decimals, idsPerPayer: since !== undefined });
   requireNoProblems(name, parsed.problems);
   // A journal accounts for all money itself, so its payments are made in order and get no opening balances.
   const inOrder = parsed.format === "journal" || overdrafts;
@@ -81,7 +83,11 @@ export async function prepareFile(
     payments: parsed.payments,
     decimals,
     batchId,
-    strict: since && { since, run: requireRun(batchId, parsed.messageId) },
+    strict: since && {
+      since,
+      run: requireRun(batchId, parsed.messageId),
+      rules: await rulesOfLedger(connection.ledger, { signal }),
+    },
     opening: inOrder || /^0*(\.0*)?$/.test(opening) ? undefined : opening,
     newAccounts: options.newAccounts ?? "checked",
     overdrafts: inOrder ? overdrafts : undefined,
@@ -89,6 +95,7 @@ export async function prepareFile(
     createdMs: parsed.createdMs,
     repeat: options.repeat === true,
     reportOnly: options.reportOnly === true,
+    dryRun: options.dryRun === true,
     signal,
   });
   requireNoProblems(name, prepared.problems);
@@ -105,7 +112,8 @@ export async function payFile(
     ...options,
     ...(prepared.inOrder && { chunksInFlight: 1 }),
     onPayment: (payment, outcome) => {
-      settled.set(payment, { replayed: outcome.replayed, seq: outcome.seq });
+      const { replayed, seq, timeMs, equal } = outcome;
+      settled.set(payment, { replayed, seq, timeMs, equal });
       options.onPayment?.(payment, outcome);
     },
   });

@@ -1,8 +1,9 @@
 /** What an import asks about the rows of its file before it pays, and what it finds. */
 import type { Payment } from "../csv/formats.ts";
-import type { RunFile } from "../state-machine/operations.ts";
+import type { EqualOrder } from "../state-machine/equal-orders.ts";
 import type { AccountAnswer } from "../state-machine/questions.ts";
 import type { RefusedPayment } from "./importer.ts";
+import type { ImportPlan } from "./plan.ts";
 import type { PaidBefore } from "./recognition/journal.ts";
 
 export interface Search {
@@ -21,6 +22,10 @@ export interface Search {
   readonly repeat: boolean;
   /** Whether the user only asks what is paid. */
   readonly reportOnly: boolean;
+  /** Whether the user wants to know what the import would do. */
+  readonly dryRun: boolean;
+  /** Returns whether the importing key may pay from the account. */
+  readonly mayPayFrom: (account: AccountAnswer) => boolean;
   readonly signal: AbortSignal;
 }
 
@@ -28,7 +33,10 @@ export interface Findings {
   readonly paid: ReadonlyMap<Payment, PaidBefore>;
   /** The rows that must not be submitted. */
   readonly refused: readonly RefusedPayment[];
-  readonly announcements?: readonly RunFile[];
+  /** What a strict ledger adds to the plan. */
+  readonly planned?: Pick<ImportPlan, "announcements" | "marks" | "unlessPaidSince" | "createdMs">;
+  /** In a dry run, the due rows that equal a recent order of another run. */
+  readonly equal?: ReadonlyMap<Payment, EqualOrder>;
 }
 
 /** Returns the rows that are neither paid nor refused. */

@@ -1,9 +1,9 @@
-/** Keeps an import from opening accounts beyond the grants of its party. The ledger refuses their payments by row. */
+/** Finds what the importing key may do, and keeps it from opening accounts beyond the grants of its party. */
 import { refusalOf } from "narses/cli";
 import type { Connection } from "../cli/connection.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
-import { isIbanPrefix, mayOpen, partyOfKey } from "../state-machine/names.ts";
-import type { GrantsAnswer } from "../state-machine/questions.ts";
+import { claimantOf, grantOf, isIbanPrefix, mayOpen } from "../state-machine/names.ts";
+import type { AccountAnswer, GrantsAnswer, PartyAnswer } from "../state-machine/questions.ts";
 import type { ImportPlan } from "./plan.ts";
 
 async function partiesOf({ ledger }: Connection, signal: AbortSignal): Promise<GrantsAnswer["parties"]> {
@@ -16,6 +16,30 @@ async function partiesOf({ ledger }: Connection, signal: AbortSignal): Promise<G
   }
 }
 
+export interface Rights {
+  readonly hasGrants: boolean;
+  /** The party for which the key acts. */
+  readonly own: PartyAnswer | undefined;
+  readonly mayPayFrom: (account: AccountAnswer) => boolean;
+  readonly isDisputed: (account: AccountAnswer) => boolean;
+}
+
+export async function rightsOf(connection: Connection, signal: AbortSignal): Promise<Rights> {
+  const { ledger, publicKey } = connection;
+  const [parties, { result }] = await Promise.all([
+    partiesOf(connection, signal),
+    ledger.ask({ type: "member", publicKey }, { signal }),
+  ]);
+  const { party, isActive = true, isManaged = false } = result.standing ?? {};
+  const grants = parties.map(grantOf);
+  return {
+    hasGrants: parties.length > 0,
+    own: isActive ? parties.find(({ keys, activeKeys = keys }) => activeKeys.includes(publicKey)) : undefined,
+    mayPayFrom: (account) => isActive && (account.owner === publicKey || (isManaged && account.party === party)),
+    isDisputed: (account) => claimantOf(grants, account, () => account.party) !== undefined,
+  };
+}
+
 interface Granted {
   readonly plan: ImportPlan;
   /** A warning for each account that is left out, at the line that first names it. */
@@ -26,10 +50,9 @@ interface Granted {
   readonly usesIbans: boolean;
 }
 
-export async function withinGrants(connection: Connection, plan: ImportPlan, signal: AbortSignal): Promise<Granted> {
-  const parties = plan.accounts.length === 0 ? [] : await partiesOf(connection, signal);
-  if (parties.length === 0) return { plan, foreign: [], isOwn: () => true, usesIbans: false };
-  const own = partyOfKey(parties, connection.publicKey);
+/** The ledger refuses, row by row, the payments of an account that is left out. */
+export function withinGrants({ hasGrants, own }: Rights, plan: ImportPlan): Granted {
+  if (!hasGrants || plan.accounts.length === 0) return { plan, foreign: [], isOwn: () => true, usesIbans: false };
   const isOwn = (id: string): boolean => mayOpen(own, id);
   const room = own === undefined ? 0 : Math.max(0, own.accountsMax - own.accounts);
   const accounts = plan.accounts.filter(({ id }) => isOwn(id)).slice(0, room);

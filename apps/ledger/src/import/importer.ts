@@ -10,9 +10,11 @@ import { refusalOf, type Refusal } from "narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
 import { announce } from "./announce.ts";
+import { setMarks } from "./other-runs.ts";
 import { allowOverdrafts } from "./overdrafts.ts";
 import { operationOf, transferOf, type ImportPlan } from "./plan.ts";
 import { pipeline } from "./pipeline.ts";
+import type { Settled } from "./remarks.ts";
 
 export interface ImportProgress {
   readonly phase: "accounts" | "payments";
@@ -45,12 +47,7 @@ export interface ImportOptions {
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((progress: ImportProgress) => void) | undefined;
   /** Called for each payment that was applied or replayed. `seq` is the block that paid it. */
-  readonly onPayment?:
-    | ((
-        payment: Payment,
-        outcome: { readonly replayed: boolean; readonly seq: number; readonly receipt: Receipt },
-      ) => void)
-    | undefined;
+  readonly onPayment?: ((payment: Payment, outcome: Settled & { readonly receipt: Receipt }) => void) | undefined;
   /** The number of payments per bundle. */
   readonly chunk?: number | undefined;
   /** The number of bundles in flight. With 1, payments are made in the order of the file even if replicas fail. */
@@ -61,7 +58,7 @@ export interface ImportOptions {
 }
 
 /** The maximum number of retry rounds for payments that lack funds. */
-const ROUNDS_MAX = 100;
+export const ROUNDS_MAX = 100;
 const CHUNK = 250;
 const CHUNKS_IN_FLIGHT = 4;
 
@@ -141,6 +138,7 @@ export async function runImport(
   };
   const accountsMs = await createAccounts(run, counts);
   await announce(ledger, plan.announcements ?? [], submitOptions(run));
+  await setMarks(ledger, plan.marks ?? [], submitOptions(run));
   const started = performance.now();
   let done = 0;
   let refused: RefusedPayment[] = [];
@@ -163,7 +161,13 @@ export async function runImport(
       else counts.applied++;
       counts.firstBlock = Math.min(counts.firstBlock ?? seq, seq);
       counts.lastBlock = Math.max(counts.lastBlock ?? seq, seq);
-      options.onPayment?.(payment, { replayed: result.replayed, seq: result.seq, receipt });
+      options.onPayment?.(payment, {
+        replayed: result.replayed,
+        seq: result.seq,
+        timeMs: result.time,
+        equal: result.equal,
+        receipt,
+      });
     } catch (error) {
       const refusal = refusalOf(error);
       if (refusal === undefined) throw error;

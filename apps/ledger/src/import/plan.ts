@@ -9,6 +9,7 @@
 import { hash } from "node:crypto";
 import type { Payment } from "../csv/formats.ts";
 import type { PaymentFile } from "../csv/payment-table.ts";
+import { requestedDateOf } from "../csv/requested-date.ts";
 import { textOf } from "../csv/resaved.ts";
 import { ISSUANCE_PREFIX } from "../state-machine/accounts.ts";
 import type { CreateAccount, Issue, Redeem, RunFile, Transfer } from "../state-machine/operations.ts";
@@ -22,6 +23,12 @@ export interface ImportPlan {
   readonly isStrict?: boolean;
   /** What a strict ledger is told before the first payment. */
   readonly announcements?: readonly RunFile[];
+  /** Rules 5: the marks by which a later run finds the dated rows. */
+  readonly marks?: readonly RunFile[];
+  /** Rules 6: the ledger does not pay a dated row if another run has paid it since this time. */
+  readonly unlessPaidSince?: number | undefined;
+  /** When the file says that it was created, unless the user has named the run. */
+  readonly createdMs?: number | undefined;
   /** Accounts to open. */
   readonly accounts: readonly (CreateAccount & { readonly type: "account.create" })[];
   readonly payments: readonly Payment[];
@@ -46,6 +53,8 @@ export interface PlanOptions {
   readonly overdrafts?: readonly Overdraft[];
 }
 
+const KEYED_ID_LENGTH_MAX = 64;
+
 export const BATCH_ID_PATTERN: RegExp = /^[A-Za-z0-9._-]{1,48}$/;
 
 /** The batch id that is used when the user gives none. */
@@ -56,16 +65,22 @@ export const shortDigest = (content: Uint8Array | string): string => hash("sha25
 /** Returns the batch id that release 0.1 gave to an unnamed import, which is a digest of the file's bytes. */
 export const batchIdOf = (bytes: Uint8Array): string => shortDigest(bytes);
 
+/** Makes an id fit into a key, which has at most 128 characters of ASCII. */
+function keyedId(id: string): string {
+  const escaped = id.replace(/[^\0-~]/gu, encodeURIComponent);
+  return escaped.length <= KEYED_ID_LENGTH_MAX ? escaped : `${escaped.slice(0, 36)}~${shortDigest(escaped)}`;
+}
+
 export function idempotencyKeyOf(
   batchId: string,
   { id, from, to, asset, reference }: Pick<Payment, "id" | "from" | "to" | "asset" | "reference">,
 ): string {
-  if (batchId !== BY_CONTENT) return `import:${batchId}:${id}`;
-  return `import:${shortDigest(JSON.stringify([from, to, asset, textOf(reference)]))}:${textOf(id)}`;
+  if (batchId !== BY_CONTENT) return `import:${batchId}:${keyedId(id)}`;
+  return `import:${shortDigest(JSON.stringify([from, to, asset, textOf(reference)]))}:${keyedId(textOf(id))}`;
 }
 
 /** A spreadsheet may turn the id 007 into 7. It never saves a credit transfer, whose id therefore stays as it is. */
-export const orderIdOf = ({ id, otherId }: Payment): string => (otherId === undefined ? textOf(id) : id);
+export const orderIdOf = ({ id, otherId }: Payment): string => keyedId(otherId === undefined ? textOf(id) : id);
 
 /** Splits an idempotency key into batch and id. Returns undefined for a key that no import made. */
 export function partsOfKey(key: string): { readonly batch: string; readonly id: string } | undefined {
@@ -84,7 +99,13 @@ export function operationOf({ type, from, to, ...rest }: Transfer): Transfer | I
 }
 
 export const transferOf = (
-  { batchId, paid, hasMemos = true, isStrict = false }: Pick<ImportPlan, "batchId" | "paid" | "hasMemos" | "isStrict">,
+  {
+    batchId,
+    paid,
+    hasMemos = true,
+    isStrict = false,
+    unlessPaidSince,
+  }: Pick<ImportPlan, "batchId" | "paid" | "hasMemos" | "isStrict" | "unlessPaidSince">,
   payment: Payment,
 ): Transfer =>
   paid.get(payment)?.transfer ?? {
@@ -98,6 +119,7 @@ export const transferOf = (
     idempotencyKey: isStrict
       ? keyOfOrder({ run: batchId, id: orderIdOf(payment) })
       : idempotencyKeyOf(batchId, payment),
+    ...(unlessPaidSince !== undefined && requestedDateOf(payment) !== undefined && { unlessPaidSince }),
   };
 
 /** Plans an import. New accounts are listed in order of first appearance, and payers get the opening balance. */

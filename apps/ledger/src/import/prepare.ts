@@ -2,15 +2,14 @@
  * Inspects the ledger before anything is submitted, to find what was paid before, which accounts will be opened and how
  * much will be issued.
  */
-import { refusalOf } from "narses/cli";
-import type { Connection } from "../cli/connection.ts";
-import type { LedgerClient } from "../client/ledger-client.ts";
+import { rulesOfLedger, type Connection } from "../cli/connection.ts";
 import type { Payment } from "../csv/formats.ts";
 import { textInMemo } from "../csv/memo.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import { blockedPayments, doubtfulAccounts, existingOf, type NewAccounts } from "./accounts.ts";
-import { dueOf, type Search } from "./findings.ts";
-import { withinGrants } from "./grants.ts";
+import { dueOf, type Findings, type Search } from "./findings.ts";
+import { unfunded } from "./funds.ts";
+import { rightsOf, withinGrants } from "./grants.ts";
 import type { RefusedPayment } from "./importer.ts";
 import { fromBalances, overdraftsOf, uncoveredAccounts } from "./overdrafts.ts";
 import { planImport, type ImportPlan } from "./plan.ts";
@@ -24,8 +23,9 @@ export interface Prepared {
   readonly plan: ImportPlan;
   /** The rows that are refused without being submitted. They are not part of the plan. */
   readonly refused: readonly RefusedPayment[];
-  /** The rows that the ledger will refuse, unless their accounts change first. They are still submitted. */
+  /** In a dry run, the rows that the ledger would refuse, unless their accounts change first. */
   readonly blocked?: readonly RefusedPayment[];
+  readonly equal?: Findings["equal"];
   /** Accounts of the file that exist. */
   readonly existing: ReadonlySet<string>;
   /** If there are any problems, nothing may be submitted. */
@@ -33,7 +33,7 @@ export interface Prepared {
   readonly warnings: readonly LineProblem[];
 }
 
-export interface PrepareOptions extends Omit<Search, "present"> {
+export interface PrepareOptions extends Omit<Search, "present" | "mayPayFrom"> {
   /** Undefined in a ledger that is not strict. */
   readonly strict: StrictRun | undefined;
   readonly opening: string | undefined;
@@ -43,17 +43,6 @@ export interface PrepareOptions extends Omit<Search, "present"> {
    * the required limits are unknown.
    */
   readonly overdrafts: boolean | undefined;
-}
-
-/** Returns whether the ledger's rules have memos. Rules 1 have neither memos nor the question that is asked here. */
-async function allowsMemos(ledger: LedgerClient, signal: AbortSignal): Promise<boolean> {
-  try {
-    await ledger.ask({ type: "approvals" }, { signal });
-    return true;
-  } catch (error) {
-    if (refusalOf(error)?.code !== "OPERATION_INVALID") throw error;
-    return false;
-  }
 }
 
 const NEEDS_MEMO =
@@ -66,18 +55,21 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
   const { ledger } = connection;
   const named = new Set(payments.flatMap(({ from, to }) => [from, to]));
   const formerIds = formerFileOf(payments).flatMap(({ from, to }) => [from, to]);
-  const present = await existingOf(ledger, [...named, ...formerIds], signal);
+  const [present, rights] = await Promise.all([
+    existingOf(ledger, [...named, ...formerIds], signal),
+    rightsOf(connection, signal),
+  ]);
   const existing = new Set([...present.keys()].filter((id) => named.has(id)));
-  const search = { ...options, present };
+  const search = { ...options, present, mayPayFrom: rights.mayPayFrom };
   const found = await (strict === undefined
     ? findByContent(connection, search)
     : findOrders(connection, search, strict));
-  const { paid, refused, announcements = [] } = found;
+  const { paid, refused, planned, equal } = found;
   const run = { batchId: strict?.run ?? batchId, isStrict: strict !== undefined, paid };
   if (options.reportOnly) {
     // The plan has only replays, which fetch the receipts, and opens no account.
     const plan = planImport({ payments: [...paid.keys()] }, { ...run, opening: undefined, existing: named });
-    return { payments, plan, refused, existing, problems: [], warnings: [] };
+    return { payments, plan: { ...plan, ...planned }, refused, existing, problems: [], warnings: [] };
   }
   const left = new Set(refused.map(({ payment }) => payment));
   const due = dueOf(payments, found);
@@ -90,7 +82,7 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
     { payments: payments.filter((payment) => !left.has(payment)) },
     { ...run, opening, existing, overdrafts },
   );
-  const { plan, foreign, isOwn, usesIbans } = await withinGrants(connection, whole, signal);
+  const { plan, foreign, isOwn, usesIbans } = withinGrants(rights, whole);
   const { problems, warnings } = await doubtfulAccounts(ledger, {
     payments: plan.payments,
     accounts: plan.accounts,
@@ -100,22 +92,24 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
     usesIbans,
   });
   const opened = new Set(plan.accounts.map(({ id }) => id));
-  const blocked = blockedPayments(due, present, opened, connection.publicKey);
+  const blocked = blockedPayments(due, { present, opened, ...rights });
+  const payable = (): readonly Payment[] => dueOf(due, { paid, refused: blocked });
   // The warnings about the grants already name the accounts that are not opened.
   const unpayable = blocked
     .filter(({ code }) => code !== "ACCOUNT_UNKNOWN")
     .map(({ payment, message }) => lineProblem(payment.line, `${message}, so the ledger will not pay this line`));
   const uncovered = options.overdrafts === false ? uncoveredAccounts(needed, opened) : [];
-  const hasMemos = due.every(({ memo }) => memo === undefined) || (await allowsMemos(ledger, signal));
+  const hasMemos = due.every(({ memo }) => memo === undefined) || (await rulesOfLedger(ledger, { signal })) >= 2;
   const tooLong = hasMemos ? [] : due.filter(({ memo }) => textInMemo(memo) !== "");
   const all = [...problems, ...uncovered, ...tooLong.map(({ line }) => lineProblem(line, NEEDS_MEMO))];
   return {
     payments,
-    plan: { ...plan, hasMemos, announcements },
+    plan: { ...plan, hasMemos, ...planned },
     refused,
     existing,
     warnings: [...foreign, ...warnings, ...unpayable],
-    blocked,
+    blocked: options.dryRun ? [...blocked, ...unfunded(payable(), plan, present, options.decimals)] : [],
+    equal,
     problems: all.sort((a, b) => a.line - b.line),
   };
 }

@@ -1,26 +1,24 @@
 /** Gives every row of a payment file its result, and writes the results as a table for the customer. */
 import type { Payment } from "../csv/formats.ts";
+import { writtenId } from "../csv/id-fault.ts";
 import { isDerivedId } from "../csv/mapped-layout.ts";
 import { csvText } from "../csv/write.ts";
 import type { RefusedPayment } from "./importer.ts";
 import { BY_CONTENT } from "./plan.ts";
 import type { Prepared } from "./prepare.ts";
+import { remarkOn, type Settled } from "./remarks.ts";
 
 interface Outcome {
   /** "unpaid" occurs only where nothing is paid, as in a report or a dry run. */
   readonly status: "paid" | "replayed" | "refused" | "unpaid";
   /** The block that paid the row. */
   readonly block?: number;
+  /** Why the row was refused, or what to know about its payment. */
   readonly code?: string;
   readonly message?: string;
 }
 
 export type RowResult = Pick<Payment, "line" | "id" | "from" | "to" | "amount" | "asset" | "reference"> & Outcome;
-
-export interface Settled {
-  readonly replayed: boolean;
-  readonly seq: number;
-}
 
 /** Without a run, nothing tells a paid row from the same row in next month's file. */
 export const GUESSED = { code: "GUESSED", message: "taken for an earlier payment with the same content" } as const;
@@ -36,16 +34,30 @@ export function resultsOf(
   const outcomeOf = (payment: Payment): Outcome => {
     const refusal = refusals.get(payment);
     if (refusal !== undefined) return { status: "refused", code: refusal.code, message: refusal.message };
-    const now = settled.get(payment);
-    const block = (now ?? plan.paid.get(payment))?.seq;
-    if (block === undefined) return { status: "unpaid" };
-    return now?.replayed === false ? { status: "paid", block } : { status: "replayed", block, ...(isGuess && GUESSED) };
+    const before = plan.paid.get(payment);
+    const paid = settled.get(payment) ?? (before && { replayed: true, seq: before.seq, timeMs: before.timeMs });
+    if (paid === undefined) return { status: "unpaid" };
+    const remark = plan.isStrict === true ? remarkOn(payment, paid, plan) : isGuess && paid.replayed && GUESSED;
+    return { status: paid.replayed ? "replayed" : "paid", block: paid.seq, ...remark };
   };
   return payments.map((payment) => {
     const { line, from, to, amount, asset, reference, otherId } = payment;
     // The customer knows a credit transfer by its own id, even if the file repeats that id.
     const id = otherId !== undefined && isDerivedId(payment.id) ? otherId : payment.id;
-    return { line, id, from, to, amount, asset, reference, ...outcomeOf(payment) };
+    return { line, id: writtenId(id), from, to, amount, asset, reference, ...outcomeOf(payment) };
+  });
+}
+
+/** A row of a dry run. Its status says what is true now, and `expected` what the import would make of it. */
+export type ExpectedResult = RowResult & { readonly expected: Outcome["status"] };
+
+export function expectedResults(prepared: Prepared, refused: readonly RefusedPayment[]): readonly ExpectedResult[] {
+  return resultsOf(prepared, refused).map((row, i) => {
+    if (row.status !== "unpaid") return { ...row, expected: row.status };
+    const payment = prepared.payments[i] as Payment;
+    const equal = prepared.equal?.get(payment);
+    const remark = equal && remarkOn(payment, { replayed: false, seq: 0, timeMs: Date.now(), equal }, prepared.plan);
+    return { ...row, ...remark, expected: "paid" };
   });
 }
 

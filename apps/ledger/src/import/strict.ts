@@ -3,17 +3,24 @@ import { signedMinor } from "../amount.ts";
 import type { Connection } from "../cli/connection.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
+import { textInMemo } from "../csv/memo.ts";
+import { requestedDateOf } from "../csv/requested-date.ts";
 import { textOf } from "../csv/resaved.ts";
 import { ISSUANCE_PREFIX } from "../state-machine/accounts.ts";
+import type { EqualOrder } from "../state-machine/equal-orders.ts";
+import { RECENT_RUN_MS } from "../state-machine/limits.ts";
+import type { RunFile } from "../state-machine/operations.ts";
 import { keyOfOrder } from "../state-machine/order-key.ts";
+import type { Order } from "../state-machine/order-records.ts";
 import { conflictText } from "../state-machine/orders.ts";
-import type { Moment, Order } from "../state-machine/records.ts";
+import type { Moment } from "../state-machine/records.ts";
 import type { RunAnswer } from "../state-machine/runs.ts";
-import { announcementsOf, refuseNewIds, refuseRun } from "./announce.ts";
+import { announcementsOf, refuseNewIds, refuseReusedName, refuseRun } from "./announce.ts";
 import { dueOf, type Findings, type Search } from "./findings.ts";
 import type { RefusedPayment } from "./importer.ts";
+import { equalOrders, markedOrders, recentSince } from "./other-runs.ts";
 import { pipeline } from "./pipeline.ts";
-import { orderIdOf } from "./plan.ts";
+import { BY_CONTENT, orderIdOf } from "./plan.ts";
 import { paidBeforeStrict } from "./recognition/before-strict.ts";
 import type { PaidBefore } from "./recognition/journal.ts";
 
@@ -21,18 +28,31 @@ export interface StrictRun {
   readonly run: string;
   /** When the ledger became strict. */
   readonly since: Moment;
+  /** The version of its rules. */
+  readonly rules: number;
 }
 
 const QUESTIONS = { chunk: 250, chunksInFlight: 2 } as const;
 const NO_ISSUANCE = "a file cannot create or destroy money in a strict ledger; use narses-ledger issue or redeem";
 
-/** Texts count as the same if only saving the file again has changed them. */
+/** Texts count as the same if only saving the file again has changed them. The ledger ignores the requested date. */
 const isSame = (payment: Payment, order: Order, decimals: Search["decimals"]): boolean =>
   payment.to === order.to &&
   payment.asset === order.asset &&
   payment.minor === signedMinor(order.amount, decimals.get(order.asset) ?? 0) &&
   textOf(payment.reference) === textOf(order.reference) &&
-  textOf(payment.memo) === textOf(order.memo);
+  textOf(textInMemo(payment.memo)) === textOf(textInMemo(order.memo));
+
+/** Submitting this transfer again moves nothing, and returns a receipt. */
+function paidAs(payment: Payment, run: string, order: Order): PaidBefore {
+  const { seq, time: timeMs, to, asset, amount, reference, memo } = order;
+  const idempotencyKey = keyOfOrder({ run, id: orderIdOf(payment) });
+  return {
+    transfer: { type: "transfer", from: payment.from, to, asset, amount, reference, memo, idempotencyKey },
+    seq,
+    timeMs,
+  };
+}
 
 async function paidOrders(
   ledger: LedgerClient,
@@ -46,46 +66,83 @@ async function paidOrders(
     const idempotencyKey = keyOfOrder({ run, id: orderIdOf(payment) });
     const { order } = (await ledger.ask({ type: "order", account: from, idempotencyKey }, { signal })).result;
     if (order === null) return;
-    const { seq, time: timeMs, balance: _, ...content } = order;
-    if (isSame(payment, order, decimals))
-      paid.set(payment, { transfer: { type: "transfer", from, ...content, idempotencyKey }, seq, timeMs });
+    if (isSame(payment, order, decimals)) paid.set(payment, paidAs(payment, run, order));
     else refused.push({ payment, code: "IDEMPOTENCY_CONFLICT", message: conflictText(order, payment) });
   };
   await pipeline(payments, look, { ...QUESTIONS, signal });
   return { paid, refused };
 }
 
-/** @throws CommandError RUN_REPEATED or RUN_CHANGED, unless every row is settled. */
-export async function findOrders(connection: Connection, search: Search, { run, since }: StrictRun): Promise<Findings> {
-  const { ledger, publicKey } = connection;
-  const { payments, present, repeat, reportOnly, signal } = search;
-  const isIssuance = (id: string): boolean => id.startsWith(ISSUANCE_PREFIX);
+const isIssuance = (id: string): boolean => id.startsWith(ISSUANCE_PREFIX);
+
+async function examineFile(
+  ledger: LedgerClient,
+  run: string,
+  { payments, present, mayPayFrom, repeat, signal }: Search,
+): Promise<{ readonly announcements: readonly RunFile[]; readonly answers: readonly RunAnswer[] }> {
   const payers = [...new Set(payments.map(({ from }) => from))].filter((id) => !isIssuance(id)).sort();
-  const owned = payers.filter((id) => present.get(id)?.owner === publicKey);
+  const owned = payers.flatMap((id) => present.get(id) ?? []).filter(mayPayFrom);
   const unopened = payers.filter((id) => !present.has(id));
-  const announcements = announcementsOf(payments, [...owned, ...unopened], { run, confirmed: repeat });
+  const announcements = announcementsOf(payments, [...owned.map(({ id }) => id), ...unopened], {
+    run,
+    confirmed: repeat,
+  });
   const answers: RunAnswer[] = [];
-  await pipeline(
-    announcements,
-    async (file) => {
-      answers.push((await ledger.ask({ type: "run", ...file }, { signal })).result);
-    },
-    { ...QUESTIONS, signal },
-  );
+  const ask = async (file: RunFile): Promise<void> => {
+    answers.push((await ledger.ask({ type: "run", ...file }, { signal })).result);
+  };
+  await pipeline(announcements, ask, { ...QUESTIONS, signal });
+  return { announcements, answers };
+}
+
+/** Compares the due rows with the orders of other runs. A dated row that one of them has paid is not paid again unasked. */
+async function withOtherRuns(
+  connection: Connection,
+  search: Search,
+  { run, rules }: StrictRun,
+  { found, isNew }: { readonly found: Findings; readonly isNew: boolean },
+): Promise<Findings> {
+  const { repeat, reportOnly, dryRun } = search;
+  const due = { ...search, payments: dueOf(search.payments, found) };
+  const since = recentSince(search);
+  // Rules 6 decide when they pay, so a real import needs no questions.
+  if (rules >= 6 && !dryRun && !reportOnly)
+    return { ...found, planned: { unlessPaidSince: repeat ? undefined : since } };
+  const marked = rules >= 6 ? undefined : await markedOrders(connection, run, due, isNew);
+  const paid = new Map(found.paid);
+  const equal = new Map<Payment, EqualOrder>();
+  for (const [payment, order] of marked?.equal ?? (await equalOrders(connection.ledger, run, due))) {
+    const standsForRow = !repeat && requestedDateOf(payment) !== undefined && order.time >= since;
+    if (standsForRow) paid.set(payment, paidAs(payment, order.run, order));
+    else if (marked === undefined && Date.now() - order.time < RECENT_RUN_MS) equal.set(payment, order);
+  }
+  return { ...found, paid, equal, planned: { marks: marked?.marks ?? [] } };
+}
+
+/** @throws CommandError RUN_REPEATED or RUN_CHANGED, unless every row is settled. */
+export async function findOrders(connection: Connection, search: Search, strict: StrictRun): Promise<Findings> {
+  const { ledger } = connection;
+  const { run, since } = strict;
+  const { payments, repeat, reportOnly } = search;
+  const { announcements, answers } = await examineFile(ledger, run, search);
 
   // A new run has paid nothing, so its rows need no questions.
   const isNew = !reportOnly && answers.length > 0 && answers.every(({ begun }) => !begun);
   const orders = await paidOrders(ledger, run, { ...search, payments: isNew ? [] : payments });
+  const createdMs = search.batchId === BY_CONTENT ? search.createdMs : undefined;
+  const stale = [...orders.paid.values()].find(({ timeMs }) => timeMs < recentSince({ createdMs }));
+  if (stale !== undefined) refuseReusedName(run, stale.timeMs);
   const older = await paidBeforeStrict(connection, { ...search, payments: dueOf(payments, orders) }, since);
   const found = { paid: new Map([...orders.paid, ...older.paid]), refused: [...orders.refused, ...older.refused] };
   for (const payment of dueOf(payments, found)) {
     if (isIssuance(payment.from) || isIssuance(payment.to))
       found.refused.push({ payment, code: "ACCOUNT_RESERVED", message: NO_ISSUANCE });
   }
-  if (dueOf(payments, found).length === 0) return found;
+  if (dueOf(payments, found).length === 0) return { ...found, planned: { createdMs } };
   // A report is refused too, because it would call rows unpaid that were paid under other names.
   for (const { objection } of answers) if (objection !== undefined) refuseRun(objection);
   const sharesNoOrder = orders.paid.size + orders.refused.length === 0;
   if (sharesNoOrder && !repeat && answers.some(({ hasOtherIds }) => hasOtherIds)) refuseNewIds(run);
-  return reportOnly ? found : { ...found, announcements };
+  const { planned, ...all } = await withOtherRuns(connection, search, strict, { found, isNew });
+  return { ...all, planned: reportOnly ? { createdMs } : { ...planned, announcements, createdMs } };
 }

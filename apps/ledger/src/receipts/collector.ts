@@ -30,7 +30,11 @@ export function receiptCollector(file: string | undefined, cluster: ClusterConfi
   };
   return {
     add: (id, receipt) => {
-      const bundle = bundles.get(receipt.bundle) ?? { receipt, payments: {} };
+      const open = bundles.get(receipt.bundle);
+      // Rows of different payers may share an id, and one line can name only one of them.
+      const isTaken = open !== undefined && Object.hasOwn(open.payments, id);
+      if (isTaken) writer.add(open.receipt, open.payments);
+      const bundle = open === undefined || isTaken ? { receipt, payments: {} as Record<string, number> } : open;
       bundle.payments[id] = receipt.operation;
       bundles.set(receipt.bundle, bundle);
       flush(BUNDLES_OPEN_MAX);

@@ -11,6 +11,7 @@ import {
   type Runner,
 } from "narses/cli";
 import { auditLedger } from "../../client/audit.ts";
+import { paidMeanwhile } from "../../postings/meanwhile.ts";
 import { INVARIANTS, type Invariant } from "../../state-machine/invariants.ts";
 import { withConnection } from "../connection.ts";
 
@@ -19,8 +20,8 @@ async function audit(
   _args: readonly (string | undefined)[],
   flags: ClientFlags,
 ): Promise<Exit> {
-  return withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
-    const result = await auditLedger(ledger);
+  return withConnection(flags, { signal: context.signal, note: context.output.note }, async (connection) => {
+    const result = await auditLedger(connection.ledger, (read) => paidMeanwhile(connection, read, context.signal));
     const lines = (Object.keys(INVARIANTS) as Invariant[]).map((invariant) => {
       const where = result.broken
         .filter((broken) => broken.invariant === invariant)
@@ -31,10 +32,7 @@ async function audit(
       );
     });
     const isSound = result.broken.length === 0;
-    const advice = isSound
-      ? ""
-      : "\na payment during the audit can cause this; " +
-        "run the audit again, and if it still fails, run: narses-ledger verify chain";
+    const advice = isSound ? "" : "\nfind the block that broke it with: narses-ledger verify chain";
     context.output.result(
       result,
       `${lines.join("\n")}\n\n${plural(result.accounts, "account")}, ` +

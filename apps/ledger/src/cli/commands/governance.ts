@@ -1,33 +1,29 @@
-/** `asset create | list | issuer`, `member set | show`, `key create`, `totals`, `upgrade` */
-import { createKeyFile } from "narses";
+/** `asset create | list | issuer`, `member set | show`, `upgrade` */
 import {
   addClusterOptions,
   addMemberCommands,
   argument,
   collectReports,
   CommandError,
-  count,
   examples,
   EXIT,
   integerOption,
-  readPassphrase,
   refusalOf,
   refuseOldPrograms,
   table,
   usage,
+  visible,
   type ClientFlags,
   type Command,
   type CommandContext,
-  type Exit,
   type Runner,
 } from "narses/cli";
 import { PRODUCT } from "../product.ts";
-import { formatForPeople, formatMinor } from "../../amount.ts";
 import { SWITCH_RULES } from "../../state-machine/notices.ts";
 import { ROLES, type Role } from "../../state-machine/operations.ts";
 import { RULES } from "../../state-machine/rules.ts";
 import { administer, submitApproval } from "../administer.ts";
-import { withConnection, withLedger } from "../connection.ts";
+import { withLedger } from "../connection.ts";
 
 type Args = readonly (string | undefined)[];
 
@@ -143,59 +139,14 @@ async function setMember(
 async function showMember(context: CommandContext, args: Args, flags: ClientFlags): Promise<undefined> {
   return withLedger(context, flags, async ({ ledger }) => {
     const { result } = await ledger.ask({ type: "member", publicKey: argument(args, 0) });
-    context.output.result(
-      result,
-      result.member === null
-        ? "not a member"
-        : `${result.member.name || "unnamed"}: ${result.member.roles.join(", ") || "no roles"}`,
-    );
+    const { member, standing } = result;
+    const roles =
+      member === null ? "not a member" : `${member.name || "unnamed"}: ${member.roles.join(", ") || "no roles"}`;
+    const acts = standing?.isActive === true ? "acts" : "does not act";
+    const party =
+      standing === undefined ? "" : `\nthe key ${acts} for the accounts of party ${visible(standing.party)}`;
+    context.output.result(result, roles + party);
   });
-}
-
-/** Prints the supply of every asset and checks that its balances add up to zero. */
-async function totals(context: CommandContext, _args: Args, flags: ClientFlags): Promise<Exit> {
-  return withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
-    const { result, seq } = await ledger.ask({ type: "summary" });
-    const sums = await Promise.all(result.assets.map((asset) => ledger.sum(asset.code)));
-    const assets = result.assets.map((asset, i) => ({
-      code: asset.code,
-      supply: asset.supply,
-      decimals: asset.decimals,
-      sum: formatMinor(sums[i]?.minor ?? 0n, asset.decimals),
-    }));
-    const balanced = sums.every((sum) => sum.minor === 0n);
-    const rows = assets.map((asset) => [
-      asset.code,
-      formatForPeople(BigInt(asset.supply.replace(".", "")), asset.decimals),
-      asset.sum,
-    ]);
-    const text = table(
-      [{ title: "asset" }, { title: "in circulation", right: true }, { title: "sum of all balances", right: true }],
-      rows,
-    );
-    const counts = `${count(result.accounts)} accounts, ${count(result.transfers)} payments, block ${seq}`;
-    const verdict = balanced
-      ? "the balances of every asset add up to zero: no money was created or lost"
-      : "the balances do not add up to zero. A payment during the check can cause this; " +
-        "run the command again, and if it still fails, run: narses-ledger verify chain";
-    context.output.result(
-      { block: seq, accounts: result.accounts, members: result.members, transfers: result.transfers, balanced, assets },
-      `${text}\n\n${counts}\n${verdict}`,
-    );
-    return balanced ? EXIT.ok : EXIT.unverified;
-  });
-}
-
-async function createKey(
-  context: CommandContext,
-  args: Args,
-  flags: { readonly passphraseFile?: string },
-): Promise<undefined> {
-  const passphrase = readPassphrase(flags.passphraseFile);
-  const file = argument(args, 0);
-  const key = createKeyFile(file, { kind: "client", ...(passphrase === undefined ? {} : { passphrase }) });
-  context.output.result({ file, publicKey: key.publicKey }, `${file}\npublic key ${key.publicKey}`);
-  return undefined;
 }
 
 async function becomeStrict(context: CommandContext, flags: ClientFlags): Promise<undefined> {
@@ -258,7 +209,14 @@ export function addAsset(asset: Command, runner: Runner): void {
 }
 
 export function addMember(member: Command, runner: Runner): void {
-  addMemberCommands(member, runner, PRODUCT);
+  const creating = (): Command | undefined => member.commands.find((command) => command.name() === "new");
+  addMemberCommands(member, runner, {
+    ...PRODUCT,
+    get clientKeyFiles() {
+      return creating()?.getOptionValue("manager") === true ? ["manager.key"] : [];
+    },
+  });
+  creating()?.option("--manager", "also create manager.key, which adds and removes the party's keys under rules 6");
   const set = member
     .command("set <PUBLIC_KEY>")
     .description("set the roles of a key (admins only); without --role, the key loses all its roles")
@@ -276,27 +234,6 @@ export function addMember(member: Command, runner: Runner): void {
       ["narses-ledger member show 1f8b…64 hex digits…"],
     ),
     showMember,
-  );
-}
-
-export function addKey(key: Command, runner: Runner): void {
-  const createKeyCommand = key
-    .command("create <FILE>")
-    .description("create a client key and print its public key")
-    .option("--passphrase-file <FILE>", "encrypt it with the passphrase on the first line of FILE");
-  runner.run(
-    examples(createKeyCommand, [
-      "narses-ledger key create alice.key",
-      "narses-ledger key create alice.key --passphrase-file pass.txt",
-    ]),
-    createKey,
-  );
-}
-
-export function addTotals(command: Command, runner: Runner): void {
-  runner.run(
-    examples(addClusterOptions(command, { signs: true }), ["narses-ledger totals", "narses-ledger totals --json"]),
-    totals,
   );
 }
 

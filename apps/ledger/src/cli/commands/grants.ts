@@ -24,10 +24,19 @@ import { parties as partiesSchema, revision as revisionSchema } from "../../stat
 import { claimantOf, grantOf, grantsProblem, isIbanPrefix } from "../../state-machine/names.ts";
 import { SWITCH_RULES } from "../../state-machine/notices.ts";
 import type { Party, SetGrants } from "../../state-machine/operations.ts";
+import type { GrantsAnswer, PartyAnswer } from "../../state-machine/questions.ts";
 import { firstProblem } from "../../state-machine/schemas.ts";
 import { administer, pendingOperation } from "../administer.ts";
-import { withLedger } from "../connection.ts";
-import { addGrantOptions, collect, partyOf, withGrants, type GrantFlags } from "../grant-options.ts";
+import { requireSixthRules, rulesOfLedger, withLedger } from "../connection.ts";
+import {
+  addGrantOptions,
+  collect,
+  needOfSixthRules,
+  partyOf,
+  withGrants,
+  withManagers,
+  type GrantFlags,
+} from "../grant-options.ts";
 
 type Arguments = readonly (string | undefined)[];
 
@@ -75,10 +84,21 @@ const isStrict = async (ledger: LedgerClient): Promise<boolean> =>
   (await ledger.ask({ type: "summary" })).result.strict !== undefined;
 
 const rightsOf = (parties: readonly Party[]): readonly string[] =>
-  parties.flatMap(({ name, keys, prefixes, accountsMax }) =>
-    [...keys.map((key) => `key ${key}`), ...prefixes.map((prefix) => `prefix ${prefix}`), `quota ${accountsMax}`].map(
-      (right) => `the ${right} of ${visible(name)}`,
-    ),
+  parties.flatMap(({ name, keys, prefixes, accountsMax, manager }) =>
+    [
+      ...keys.map((key) => `key ${key}`),
+      ...(manager === undefined ? [] : [`manager ${manager}`]),
+      ...prefixes.map((prefix) => `prefix ${prefix}`),
+      `quota ${accountsMax}`,
+    ].map((right) => `the ${right} of ${visible(name)}`),
+  );
+
+/** A new manager ends the keys that the old one has added, and no file lists those. */
+const endedKeys = (before: GrantsAnswer["parties"], after: readonly Party[]): readonly string[] =>
+  before.flatMap(({ name, keys, manager, activeKeys = [] }) =>
+    after.some((party) => party.name === name && party.manager === manager)
+      ? []
+      : activeKeys.filter((key) => !keys.includes(key)).map((key) => `the key ${key} of ${visible(name)}`),
   );
 
 /** Reports how a file differs from the grants in force, so that an older one undoes nothing unnoticed. */
@@ -92,9 +112,11 @@ async function reportChanges(
     const text = `a prefix of IBANs needs rules 5. Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}`;
     throw new CommandError("RULES_OLD", EXIT.refused, text, {});
   }
+  const need = needOfSixthRules(parties);
+  if (need !== undefined) await requireSixthRules(ledger, need);
   const before = rightsOf(result.parties);
   const after = rightsOf(parties);
-  const removes = before.filter((right) => !after.includes(right));
+  const removes = [...before.filter((right) => !after.includes(right)), ...endedKeys(result.parties, parties)];
   const adds = after.filter((right) => !before.includes(right));
   for (const right of removes) output.note(`warning: this plan removes ${right}`);
   for (const right of adds) output.note(`this plan adds ${right}`);
@@ -106,22 +128,20 @@ async function conflictsOf(ledger: LedgerClient, parties: readonly Party[]): Pro
   const conflicts: Conflict[] = [];
   if (grants.length === 0) return conflicts;
   for await (const account of ledger.accounts()) {
-    const claimant = account.closed === true ? undefined : claimantOf(grants, account);
+    const claimant = account.closed === true ? undefined : claimantOf(grants, account, () => account.party);
     if (claimant !== undefined) conflicts.push({ id: account.id, owner: account.owner, party: claimant.name });
   }
   return conflicts;
 }
 
-function describe(
-  parties: readonly (Party & { readonly accounts?: number })[],
-  conflicts: readonly Conflict[],
-): string {
+function describe(parties: readonly (Party & Partial<PartyAnswer>)[], conflicts: readonly Conflict[]): string {
   if (parties.length === 0) return "There are no grants, so any member may open any account.";
-  const lines = parties.flatMap(({ name, keys, prefixes, accountsMax, accounts }) => [
+  const lines = parties.flatMap(({ name, keys, prefixes, accountsMax, accounts, manager, activeKeys = keys }) => [
     `party ${visible(name)}`,
     `  prefixes  ${prefixes.join(" ") || "none, so it cannot open accounts"}`,
     `  accounts  ${accounts === undefined ? "at most" : `${count(accounts)} of`} ${count(accountsMax)}`,
-    ...keys.map((key) => `  key       ${key}`),
+    ...(manager === undefined ? [] : [`  manager   ${manager}`]),
+    ...activeKeys.map((key) => `  key       ${key}`),
   ]);
   if (conflicts.length === 0) return [...lines, "", "No account conflicts with these grants."].join("\n");
   const rows = conflicts.slice(0, CONFLICTS_SHOWN).map(({ id, party, owner }) => [id, visible(party), owner]);
@@ -138,7 +158,7 @@ function describe(
 async function plan(
   context: CommandContext,
   args: Arguments,
-  flags: ClientFlags & GrantFlags & { readonly member?: readonly string[] },
+  flags: ClientFlags & GrantFlags & { readonly member?: readonly string[]; readonly manager?: readonly string[] },
 ): Promise<undefined> {
   const file = argument(args, 0);
   requireNewFile(file);
@@ -146,8 +166,10 @@ async function plan(
   return withLedger(context, flags, async ({ ledger }) => {
     const { result } = await ledger.ask({ type: "grants" });
     const replaces = (await isStrict(ledger)) ? result.revision : undefined;
-    const current = result.parties.map(({ accounts: _, ...party }) => party);
-    const parties = withGrants([...current, ...members.map(partyOf)], flags);
+    const current = result.parties.map(({ accounts: _, activeKeys: __, ...party }) => party);
+    const rules = members.length === 0 ? 0 : await rulesOfLedger(ledger);
+    const joining = members.map((member) => partyOf(member, rules));
+    const parties = withGrants(withManagers([...current, ...joining], flags.manager), flags);
     const conflicts = await conflictsOf(ledger, parties);
     writeFileSync(file, `${JSON.stringify({ replaces, parties }, null, 2)}\n`, { flag: "wx", flush: true });
     const next = `Wrote ${visible(file)}. Enough admins must now run: narses-ledger grants approve ${visible(file)}`;
@@ -194,7 +216,12 @@ export function addGrants(group: Command, runner: Runner): void {
     examples(addClusterOptions(command, { signs: true }), [`narses-ledger grants ${example}`]);
   const planning = addGrantOptions(group.command("plan <FILE>"))
     .description("write the grants as they will be to a new file, and list the accounts that conflict with them")
-    .option("--member <FILE>", "add the party of this member.json; may be repeated", collect);
+    .option("--member <FILE>", "add the party of this member.json; may be repeated", collect)
+    .option(
+      "--manager <PARTY=PUBLIC_KEY>",
+      "let this new key add and remove the party's keys, which ends those that its last manager added; may be repeated",
+      collect,
+    );
   runner.run(add(planning, "plan grants.json --member acme.json --grant acme=ACME:"), plan);
   const pending = [
     "--pending <FINGERPRINT>",

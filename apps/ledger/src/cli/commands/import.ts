@@ -31,12 +31,21 @@ import { isEncoding } from "../../csv/text.ts";
 import { NEW_ACCOUNTS, type NewAccounts } from "../../import/accounts.ts";
 import { OPENING_BALANCE, payFile, prepareFile, type PaidFile, type PreparedFile } from "../../import/file.ts";
 import type { ImportProgress } from "../../import/importer.ts";
-import { BY_CONTENT, partsOfKey, transferOf, type ImportPlan } from "../../import/plan.ts";
-import { resultsCsv, resultsOf } from "../../import/results.ts";
+import { BY_CONTENT, partsOfKey, shortDigest, transferOf, type ImportPlan } from "../../import/plan.ts";
+import { expectedResults, resultsCsv } from "../../import/results.ts";
 import { receiptCollector } from "../../receipts/collector.ts";
+import { beginReceipts, endReceipts, isLeftBy, isUnfinished } from "../../receipts/unfinished.ts";
 import { ISSUANCE_PREFIX } from "../../state-machine/accounts.ts";
 import { withConnection, type Connection } from "../connection.ts";
-import { guessesIn, previewOf, previewText, sumLine, summaryText, type Preview } from "../import-summary.ts";
+import {
+  guessesIn,
+  previewOf,
+  previewText,
+  remarksIn,
+  sumLines,
+  summaryText,
+  type Preview,
+} from "../import-summary.ts";
 import { checkAmount } from "../values.ts";
 import { proposeMapping } from "./import-guess.ts";
 
@@ -97,6 +106,13 @@ async function requireRights(connection: Connection, plan: ImportPlan): Promise<
       "--overdrafts sets overdraft limits, which only an admin may do; pass an admin's key with --key",
       { field: "key" },
     );
+  if (membership.standing?.isActive === false)
+    throw new CommandError(
+      "NOT_ALLOWED",
+      EXIT.refused,
+      `key ${publicKey.slice(0, 16)}… no longer acts for its party; pass a key that narses-ledger grants show lists with --key`,
+      { field: "key" },
+    );
   const issued = plan.payments
     .filter(({ from, to, asset }) => [from, to].includes(ISSUANCE_PREFIX + asset))
     .map(({ asset }) => asset);
@@ -143,11 +159,14 @@ async function execute(
   context: CommandContext,
   connection: Connection,
   { file, prepared, preview, flags }: Work,
+  importId: string,
 ): Promise<Exit> {
   const { ledger, cluster } = connection;
   const { plan } = prepared;
-  const assets = [...plan.totals.keys()];
-  const before = await Promise.all(assets.map((asset) => ledger.sum(asset)));
+  if (flags.receipts !== undefined) {
+    if (!isLeftBy(flags.receipts, importId)) requireNewFile(flags.receipts);
+    beginReceipts(flags.receipts, importId);
+  }
   const receipts = receiptCollector(flags.receipts, cluster);
   let paid: PaidFile;
   try {
@@ -165,16 +184,13 @@ async function execute(
   } finally {
     receipts.close();
   }
-  const sums = await Promise.all(
-    assets.map(async (asset, i) =>
-      sumLine(ledger, asset, { before: before[i]?.minor ?? 0n, moved: plan.totals.get(asset) ?? 0n }),
-    ),
-  );
+  const sums = await sumLines(ledger, plan.totals);
   const { report, rows } = paid;
   const { refused } = report;
   if (flags.results !== undefined)
     writeFileSync(flags.results, resultsCsv(plan.batchId, rows), { flag: "wx", flush: true });
-  if (flags.reportOnly !== true) showWarnings(context.output, file, guessesIn(rows));
+  if (flags.receipts !== undefined) endReceipts(flags.receipts);
+  if (flags.reportOnly !== true) showWarnings(context.output, file, [...guessesIn(rows), ...remarksIn(rows)]);
   const { refused: _, ...numbers } = report;
   const payments = rows.length;
   const value = {
@@ -191,7 +207,6 @@ async function execute(
     rows,
   };
   context.output.result(value, summaryText({ file, results: rows, plan, report, sums }, context.output));
-  if (sums.some((sum) => !sum.unchanged)) return EXIT.unverified;
   return report.applied + report.replayed < payments ? EXIT.refused : EXIT.ok;
 }
 
@@ -213,7 +228,7 @@ function checkFlags(flags: ImportFlags): void {
     );
   if (flags.map !== undefined && flags.format !== undefined)
     throw usage("--map and --format cannot be used together; pass only one of them", "map");
-  if (flags.receipts !== undefined) requireNewFile(flags.receipts);
+  if (flags.receipts !== undefined && !isUnfinished(flags.receipts)) requireNewFile(flags.receipts);
   if (flags.results === undefined) return;
   requireNewFile(flags.results);
   if (flags.receipts !== undefined && resolve(flags.receipts) === resolve(flags.results))
@@ -234,6 +249,8 @@ function dryRun(context: CommandContext, { file, prepared, preview }: Work): Exi
     code,
     message,
   }));
+  const rows = expectedResults(prepared, refusals);
+  showWarnings(context.output, file, remarksIn(rows));
   const verdict = refused.length === 0 ? "every line is valid" : `${plural(refused.length, "line")} would be refused`;
   const lines = refused
     .slice(0, PROBLEMS_SHOWN_MAX)
@@ -250,11 +267,11 @@ function dryRun(context: CommandContext, { file, prepared, preview }: Work): Exi
       ...preview,
       refused: refused.length,
       refusals: refused.slice(0, PROBLEMS_SHOWN_MAX),
-      rows: resultsOf(prepared, refusals),
+      rows,
     },
     [
       `${visible(basename(file))}: ${what}; ${verdict}, nothing was applied (--dry-run)`,
-      ...previewText(preview),
+      ...previewText(preview, plan),
       ...lines,
     ].join("\n"),
   );
@@ -282,11 +299,17 @@ async function importFile(
     const preview = previewOf(plan, decimals);
     if (flags.dryRun === true) return dryRun(context, { file, prepared, preview, flags });
     await requireRights(connection, plan);
-    for (const line of previewText(preview)) context.output.note(line);
+    for (const line of previewText(preview, plan)) context.output.note(line);
     try {
-      return await execute(context, connection, { file, prepared, preview, flags });
+      return await execute(
+        context,
+        connection,
+        { file, prepared, preview, flags },
+        `${plan.batchId} ${shortDigest(bytes)}\n`,
+      );
     } catch (error) {
-      const isRefused = error instanceof CommandError && error.code.startsWith("RUN_");
+      const isRefused =
+        error instanceof CommandError && (error.code.startsWith("RUN_") || error.code === "FILE_EXISTS");
       if (!(error instanceof Error) || isRefused || flags.reportOnly === true) throw error;
       context.output.note(
         "the import was interrupted: some payments may have been applied; " +
@@ -337,7 +360,7 @@ export function addImport(command: Command, runner: Runner): void {
       BY_CONTENT,
     )
     .option("--dry-run", "check the file and show what would happen, without applying anything")
-    .option("--repeat", "in a strict ledger, confirm that a file which equals an earlier one is due once more")
+    .option("--repeat", "in a strict ledger, confirm that a file or rows which equal earlier ones are due once more")
     .option("--report-only", "pay nothing, and only fetch the results and receipts of what earlier imports paid")
     .option("--results <FILE>", "save the result of every row as a table (CSV)")
     .option("--receipts <FILE>", "save the receipts, one line per bundle");

@@ -29,23 +29,24 @@ import {
   type InitFlags,
   type Runner,
 } from "narses/cli";
-import { ASSET_CODE_PATTERN } from "../../state-machine/operations.ts";
+import { ASSET_CODE_PATTERN, type Party } from "../../state-machine/operations.ts";
 import { readGenesis, type LedgerGenesis } from "../../state-machine/genesis.ts";
 import { RULES, type Rules } from "../../state-machine/rules.ts";
 import { DECIMALS_MAX } from "../../amount.ts";
-import { addGrantOptions, collect, partyOf, withGrants, type GrantFlags } from "../grant-options.ts";
+import { addGrantOptions, collect, needOfSixthRules, partyOf, withGrants, type GrantFlags } from "../grant-options.ts";
 import { ALL_LEDGERS, NEW_LEDGERS, PRODUCT } from "../product.ts";
 
 interface Flags extends InitFlags, GrantFlags {
   readonly basePort?: number;
-  readonly clients: "open" | "listed";
+  readonly clients: "open" | "listed" | "application";
   readonly reads?: (typeof READS_CHOICES)[number];
   readonly asset?: readonly string[];
   readonly approvals?: number;
   readonly strict?: boolean | undefined;
+  readonly rules?: number | undefined;
 }
 
-export type InitOptions = CreateClusterOptions & Pick<Flags, "asset" | "approvals" | "strict"> & GrantFlags;
+export type InitOptions = CreateClusterOptions & Pick<Flags, "asset" | "approvals" | "strict" | "rules"> & GrantFlags;
 
 interface Asset {
   readonly code: string;
@@ -53,6 +54,8 @@ interface Asset {
   /** The name of the member who issues it. The default is the first. */
   readonly issuer: string | undefined;
 }
+
+type Founder = Pick<MemberFile, "name" | "adminKey">;
 
 const DEFAULT_ASSETS = ["EUR:2", "CZK:2"];
 
@@ -98,16 +101,29 @@ function checkOptions(directory: string, { engine, hosts = [], members, port, ..
   }
 }
 
-/** Installed mirrors and commands of release 0.5 know only rules 4, so a ledger gets later ones only if it needs them. */
-const rulesFor = ({ strict, grant = [] }: Pick<Flags, "strict" | "grant">): Rules =>
-  strict === true || grant.some((text) => text.includes("?", text.lastIndexOf("="))) ? RULES : 4;
+/** The installed mirrors and commands of a release know only its rules, so a ledger gets later ones only on demand. */
+function rulesFor({ rules, strict, grant = [], clients }: InitOptions): Rules {
+  if (rules !== undefined) return rules as Rules;
+  if (clients === "application") return RULES;
+  return strict === true || grant.some((text) => text.includes("?", text.lastIndexOf("="))) ? 5 : 4;
+}
+
+function partiesOf(founders: readonly Founder[], grants: GrantFlags, rules: Rules): readonly Party[] {
+  const parties = withGrants(
+    founders.map((founder) => partyOf(founder, rules)),
+    grants,
+  );
+  const need = rules < 6 ? needOfSixthRules(parties) : undefined;
+  if (need !== undefined) throw usage(`${need} needs --rules 6`, "grant");
+  return parties;
+}
 
 /** Every founder is an admin. By default, more of them must approve an admin operation than may be faulty. */
 function genesisOf(
-  founders: readonly Pick<MemberFile, "name" | "adminKey">[],
+  founders: readonly Founder[],
   assets: readonly Asset[],
   approvals: number,
-  { strict, ...grants }: GrantFlags & Pick<Flags, "strict">,
+  { strict, rules, ...grants }: GrantFlags & Pick<Flags, "strict"> & { readonly rules: Rules },
 ): LedgerGenesis {
   const issuerOf = ({ code, issuer }: Asset): string => {
     const founder = founders.find(({ name }) => issuer === undefined || name === issuer);
@@ -115,10 +131,10 @@ function genesisOf(
     throw usage(`--asset ${code}: the issuer must be one of ${founders.map(({ name }) => name).join(", ")}`, "asset");
   };
   return readGenesis({
-    ledger: rulesFor({ strict, ...grants }),
+    ledger: rules,
     members: founders.map(({ adminKey, name }) => ({ publicKey: adminKey, name, roles: ["admin", "member"] })),
     ...(approvals > 1 && { approvals }),
-    ...(grants.grant !== undefined && { parties: withGrants(founders.map(partyOf), grants) }),
+    ...(grants.grant !== undefined && { parties: partiesOf(founders, grants, rules) }),
     ...(strict === true && { strict }),
     assets: assets.map((asset) => ({ ...asset, issuer: issuerOf(asset) })),
   });
@@ -127,7 +143,8 @@ function genesisOf(
 /** Creates the cluster's files, after validating all options. */
 export function initialize(directory: string, given: InitOptions): Promise<CreatedCluster> {
   checkOptions(directory, given);
-  const { asset, approvals, grant, quotaAccounts, strict, ...options } = given;
+  const { asset, approvals, grant, quotaAccounts, strict, rules: _, ...options } = given;
+  const rules = rulesFor(given);
   if (grant === undefined && quotaAccounts !== undefined)
     throw usage("--quota-accounts needs --grant", "quota-accounts");
   const assets = (asset ?? DEFAULT_ASSETS).map(parseAsset);
@@ -138,10 +155,10 @@ export function initialize(directory: string, given: InitOptions): Promise<Creat
   const isNew = !existsSync(join(directory, "cluster.json"));
   return createCluster(directory, {
     name: "ledger",
-    appVersion: rulesFor(given),
+    appVersion: rules,
     ...options,
     genesis: (adminKey: string) =>
-      genesisOf(members ?? [{ name: "admin", adminKey }], assets, needed, { grant, quotaAccounts, strict }),
+      genesisOf(members ?? [{ name: "admin", adminKey }], assets, needed, { grant, quotaAccounts, strict, rules }),
     parameters: { ...ALL_LEDGERS, ...(isNew && NEW_LEDGERS), ...options.parameters },
   });
 }
@@ -170,7 +187,7 @@ function explain(directory: string, { cluster, homes }: CreatedCluster, { passph
 
 async function init(context: CommandContext, args: readonly (string | undefined)[], flags: Flags): Promise<undefined> {
   const directory = argument(args, 0);
-  const { basePort, clients, reads, asset, approvals, grant, quotaAccounts, strict } = flags;
+  const { basePort, clients, reads, asset, approvals, grant, quotaAccounts, strict, rules } = flags;
   const made = await initialize(directory, {
     ...(basePort !== undefined && { port: basePort }),
     ...(await readInitOptions(flags)),
@@ -181,6 +198,7 @@ async function init(context: CommandContext, args: readonly (string | undefined)
     grant,
     quotaAccounts,
     strict,
+    rules,
   });
   const { clusterPath: cluster, adminKeyPath: adminKey, adminPublicKey, homes: replicas } = made;
   const value = { directory, cluster, adminKey, adminPublicKey, replicas };
@@ -195,10 +213,16 @@ export function addInit(command: Command, runner: Runner): void {
       "--strict",
       "know each imported payment by its account, run and id, and issue no money unasked (recommended)",
     )
+    .option(
+      "--rules <N>",
+      "version of the ledger's rules; 6 is recommended, and needs release 0.7 for every replica and mirror " +
+        "(default: the oldest that the other options allow)",
+      integerOption(4, RULES),
+    )
     .option("--base-port <PORT>", "the same as --port", integerOption(1, 65_535))
     .addOption(
-      new Option("--clients <WHO>", "who may submit: any key (the ledger decides by role), or listed keys only")
-        .choices(["open", "listed"])
+      new Option("--clients <WHO>", "who may submit: any key, listed keys only, or the ledger's members and managers")
+        .choices(["open", "listed", "application"])
         .default("open"),
     )
     .addOption(new Option("--reads <WHO>", READS).choices(READS_CHOICES))
@@ -214,7 +238,7 @@ export function addInit(command: Command, runner: Runner): void {
     );
   runner.run(
     examples(command, [
-      "narses-ledger init ./bank --strict",
+      "narses-ledger init ./bank --strict --rules 6",
       "narses-ledger init ./bank --replicas 7 --base-port 9000 --asset EUR:2 --asset XAU:8",
       "narses-ledger init ./bank --member a.json --member b.json --member c.json --member d.json --asset EUR:2:acme",
       "narses-ledger init ./bank --member a.json … --member d.json --grant a=ABANK: … --grant d=DBANK:",

@@ -12,6 +12,7 @@ import { readJournal, type PaidBefore } from "./journal.ts";
 import { formerFileOf, withOtherKeys } from "./other-keys.ts";
 import { LATELY_MS, recognise, type ChangedPayment, type Recognised } from "./recognise.ts";
 import { refuseAnotherName, unfinishedBeside } from "./unfinished.ts";
+import { otherKeepersOf } from "./used-keys.ts";
 
 /**
  * Finds the payments that were made before. Only existing accounts can have paid, so nothing is read if no payer
@@ -40,7 +41,7 @@ async function recognised(connection: Connection, search: Search): Promise<Recog
       if (unfinished !== undefined) refuseAnotherName(unfinished);
     }
   }
-  const formerOwnersOf = (id: string): readonly string[] => present.get(id)?.formerOwners ?? [];
+  const formerOwnersOf = (id: string): readonly string[] => otherKeepersOf(present.get(id));
   const reading = { client: connection.client, atLeastSeq: journal.first - 1, signal, formerOwnersOf };
   // A cluster that was recovered from a snapshot has keys that were used in another chain.
   const isComplete = journal.first === 1 && originOf(connection.cluster) === undefined;

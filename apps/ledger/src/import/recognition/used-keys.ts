@@ -5,6 +5,8 @@ import type { Payment } from "../../csv/formats.ts";
 import { ISSUANCE_PREFIX } from "../../state-machine/accounts.ts";
 import { payloadDigest } from "../../state-machine/digest.ts";
 import { textsOf } from "../../state-machine/idempotency.ts";
+import { partyIdOf } from "../../state-machine/party-keys.ts";
+import type { AccountAnswer } from "../../state-machine/questions.ts";
 import { usedKeyOf, type UsedKey } from "../../state-machine/records.ts";
 import type { PaidBefore } from "./journal.ts";
 import { pipeline } from "../pipeline.ts";
@@ -50,6 +52,12 @@ export async function usedKeys(
 }
 
 const digestOf = payloadDigest(hasher);
+
+/** Returns the ids under which the ledger keeps what other keys have paid from this account. */
+export function otherKeepersOf(account: AccountAnswer | undefined): readonly string[] {
+  const { formerOwners = [], party, owner = "" } = account ?? {};
+  return party === undefined ? formerOwners : [partyIdOf(party, digestOf), digestOf.clientOf(owner), ...formerOwners];
+}
 
 /** Returns whether a key was used for a payment with exactly this content. The fields are those of `applyPosting`. */
 export function isUseOf({ payload }: UsedKey, payment: Payment): boolean {

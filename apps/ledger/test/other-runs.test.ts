@@ -1,0 +1,184 @@
+/** Imports corrected exports and other ordinary files into a strict ledger on a bench. */
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { payFile, prepareFile, type FileOptions } from "../src/import/file.ts";
+import { applied, type LedgerOnABench } from "./bench-ledger.ts";
+import { fakeConnection } from "./fake-client.ts";
+import { DAY_MS } from "./four-parties.ts";
+import { foundManaged } from "./managed-parties.ts";
+import { pain001 } from "./pain001-file.ts";
+
+afterEach(() => void vi.restoreAllMocks());
+
+function open(rules: number): LedgerOnABench {
+  const bench = foundManaged(rules);
+  vi.spyOn(Date, "now").mockImplementation(() => bench.time);
+  return bench;
+}
+
+async function pay(bench: LedgerOnABench, text: string, flags: Partial<FileOptions> = {}) {
+  const connection = fakeConnection(bench, "d");
+  const options = { name: "file", asset: "EUR", signal: new AbortController().signal, ...flags };
+  return (await payFile(connection.ledger, await prepareFile(connection, Buffer.from(text), options))).rows;
+}
+const outcomes = async (...args: Parameters<typeof pay>) =>
+  (await pay(...args)).map(({ status, code }) => code ?? status);
+const dayOf = (days = 0) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
+const table = (...rows: readonly string[]) => ["id,from,to,amount,asset", ...rows].join("\n");
+
+/** The second salary goes to `payee`. */
+const wages = (run: string, payee: string, date = dayOf(), [first, second] = ["S1", "S2"]) =>
+  pain001(
+    "d:1",
+    [
+      { id: first, to: "a:1", amount: "5.00" },
+      { id: second, to: payee, amount: "7.00" },
+    ],
+    date,
+    run,
+    dayOf(),
+  );
+
+describe.each([5, 6])("under rules %i", (rules) => {
+  test.each([
+    ["with ids", ["S1", "S2"]],
+    ["without ids", ["NOTPROVIDED", "NOTPROVIDED"]],
+  ] as const)(
+    "a corrected export %s pays only the corrected row, however late it is imported again",
+    async (_, ids) => {
+      const bench = open(rules);
+      expect(await outcomes(bench, wages("A", "b:gone", dayOf(), [...ids]))).toEqual(["paid", "ACCOUNT_UNKNOWN"]);
+      const corrected = wages("B", "b:1", dayOf(), [...ids]);
+      expect(await outcomes(bench, corrected, { reportOnly: true })).toEqual(["PAID_BY_OTHER_RUN", "unpaid"]);
+      expect(await outcomes(bench, corrected)).toEqual(["PAID_BY_OTHER_RUN", "paid"]);
+      bench.advance(400 * DAY_MS);
+      for (const reportOnly of [true, false])
+        expect(await outcomes(bench, corrected, { reportOnly })).toEqual(["PAID_BY_OTHER_RUN", "replayed"]);
+      expect(bench.balance("d:1", "EUR")).toBe("88.00");
+      expect(await outcomes(bench, corrected, { repeat: true })).toEqual(["paid", "replayed"]);
+    },
+  );
+
+  test("two exports that are imported at once pay their common row once", async () => {
+    const bench = open(rules);
+    await Promise.allSettled([pay(bench, wages("A", "b:1")), pay(bench, wages("B", "c:1"))]);
+    expect(bench.balance("a:1", "EUR")).toBe("105.00");
+  });
+
+  test.each([
+    ["another date", () => dayOf(), 7],
+    ["the date that means as soon as possible", () => "1999-01-01", 20],
+  ])("the same row with %s is another order", async (_, date, days) => {
+    const bench = open(rules);
+    await pay(bench, wages("A", "b:1", date()));
+    bench.advance(days * DAY_MS);
+    expect(await outcomes(bench, wages("B", "c:1", date()))).toEqual(["paid", "paid"]);
+  });
+
+  test("a paid row is not called refused when its run is sent again with a later date", async () => {
+    const bench = open(rules);
+    await pay(bench, wages("A", "b:gone"));
+    bench.advance(DAY_MS);
+    expect(await pay(bench, wages("B", "b:1"), { batchId: "A" })).toMatchObject([
+      { status: "replayed", code: "PAID_BEFORE_FILE" },
+      { status: "paid" },
+    ]);
+  });
+
+  test("a MsgId that is used again a week later is remarked on, and a month later refused", async () => {
+    const bench = open(rules);
+    await pay(bench, wages("1", "b:1", "1999-01-01"));
+    bench.advance(7 * DAY_MS);
+    expect(await outcomes(bench, wages("1", "b:1", "1999-01-01"))).toEqual(["PAID_BEFORE_FILE", "PAID_BEFORE_FILE"]);
+    bench.advance(23 * DAY_MS);
+    await expect(pay(bench, wages("1", "b:1"))).rejects.toMatchObject({ code: "RUN_REPEATED" });
+    expect(await outcomes(bench, wages("1", "b:1"), { batchId: "february" })).toEqual(["paid", "paid"]);
+  });
+
+  test("the results say that an order was paid before its requested date", async () => {
+    expect(await pay(open(rules), wages("A", "b:1", dayOf(3)))).toMatchObject([
+      { status: "paid", code: "PAID_EARLY" },
+      { status: "paid", code: "PAID_EARLY" },
+    ]);
+  });
+
+  test.each(["Зарплата", "給与", "𠜎", "a b"])(
+    "ids of 35 characters that begin with %s are told apart",
+    async (word) => {
+      const bench = open(rules);
+      const ids = ["1", "2"].map((last) => [...word.repeat(35)].slice(0, 34).join("") + last) as [string, string];
+      const files = [wages("M".repeat(35), "b:1", dayOf(), ids)];
+      if (word !== "a b") files.push(table(...ids.map((id) => `${id},d:1,c:1,1,EUR`)));
+      for (const [i, file] of files.entries()) {
+        const flags = i === 0 ? {} : { batchId: "t".repeat(48) };
+        const rows = await pay(bench, file, flags);
+        expect(rows.map(({ id, status }) => [id.replaceAll("%20", " "), status])).toEqual(
+          ids.map((id) => [id, "paid"]),
+        );
+        expect(await outcomes(bench, file, flags)).toEqual(["replayed", "replayed"]);
+      }
+    },
+  );
+
+  test("rows of different payers may share an id, but those of one payer may not", async () => {
+    const bench = open(rules);
+    const file = table("1,d:1,d:2,2,EUR", "1,d:2,a:1,1,EUR");
+    expect(await outcomes(bench, file, { batchId: "x" })).toEqual(["paid", "paid"]);
+    expect(await outcomes(bench, file, { batchId: "x" })).toEqual(["replayed", "replayed"]);
+    const twice = table("1,d:1,a:1,2,EUR", "1,d:1,b:1,1,EUR");
+    await expect(pay(bench, twice, { batchId: "y" })).rejects.toMatchObject({ code: "FILE_INVALID" });
+  });
+});
+
+test("a corrected export is recognised across the upgrade to rules 6", async () => {
+  const bench = open(5);
+  await pay(bench, wages("A", "b:gone"));
+  bench.upgrade(6);
+  expect(await outcomes(bench, wages("B", "b:1"))).toEqual(["PAID_BY_OTHER_RUN", "paid"]);
+});
+
+test("a row without a date is paid again with a mark for 14 days, for any number of payers and runs", async () => {
+  const bench = open(6);
+  const payers = Array.from({ length: 9 }, (_, i) => `d:${i + 1}`);
+  for (const id of payers) {
+    bench.apply("d", { type: "account.create", id });
+    applied(bench.apply("a", { type: "issue", to: id, asset: "EUR", amount: "100", idempotencyKey: id }));
+  }
+  // The last row changes, so that no file equals another.
+  const run = (day: number, amount: number) =>
+    outcomes(bench, table(...payers.map((from) => `1,${from},a:1,${amount},EUR`), `2,d:1,a:1,0.${10 + day},EUR`), {
+      batchId: `day-${day}`,
+    });
+  const [plain, marked] = [Array(10).fill("paid"), [...Array(9).fill("LIKE_OTHER_RUN"), "paid"]];
+  for (const [day, amount, expected] of [
+    [0, 1, plain],
+    [1, 2, plain],
+    [2, 1, marked],
+    [3, 2, marked],
+  ] as const)
+    expect(await run(day, amount), `day ${day}`).toEqual(expected);
+  bench.advance(14 * DAY_MS);
+  expect(await run(17, 2)).toEqual(plain);
+});
+
+test("orders share records only up to a limit, and every one of them stays paid", () => {
+  const bench = open(6);
+  const orders = ["a", "b", "c", "d"].flatMap((party) =>
+    [..."0123456789"].flatMap((digit) =>
+      ["", "x".repeat(500)].map((memo) => {
+        const [from, to] = [`${party}:1`, party === "a" ? "b:1" : "a:1"];
+        const idempotencyKey = `import-run:january:${memo.length}-${digit}`;
+        return [
+          party,
+          { type: "transfer", from, to, asset: "EUR", amount: "1", idempotencyKey, ...(memo && { memo }) },
+        ] as const;
+      }),
+    ),
+  );
+  const first = orders.map(([party, order]) => applied(bench.apply(party, order)));
+  expect(first.filter(({ replayed }) => replayed)).toEqual([]);
+  expect(orders.map(([party, order]) => applied(bench.apply(party, order)))).toEqual(
+    first.map((result) => ({ ...result, replayed: true })),
+  );
+  const groups = [...bench.state].filter(([key]) => key.startsWith("orders/"));
+  expect(groups.map(([, group]) => (group as string[]).length)).toEqual([16, 6]);
+});
