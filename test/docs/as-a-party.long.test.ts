@@ -26,7 +26,7 @@ function readerOf(...pages: readonly string[]): Follower {
 const keyIn = ({ directory }: Follower, file: string, field = "publicKey"): string =>
   JSON.parse(readFileSync(join(directory, file), "utf8"))[field];
 
-/** With `admit`, the ledger is a founded one, which needs two approvals and lists its clients. */
+/** With `admit`, the ledger is a founded one, which needs two approvals and has grants. */
 async function administer(reader: Follower, admit?: (key: string) => Promise<void>): Promise<void> {
   const approve = async (command: string, ...edits: readonly Edit[]) => {
     if (admit) await reader.follow(command, ...edits, ["npx", "NARSES_DIR=birch npx"]).ends(PENDING, 4);
@@ -35,13 +35,29 @@ async function administer(reader: Follower, admit?: (key: string) => Promise<voi
   await reader.shell("npx narses-ledger account create alice").ends();
   await reader.follow("key create").ends();
   const carol = keyIn(reader, "carol.key");
-  const output = await approve("member set", ["PUBLIC_KEY", carol]);
-  expect(output.includes(`--admit ${carol}`)).toBe(admit !== undefined);
+  await approve("member set", ["PUBLIC_KEY", carol]);
   await admit?.(carol);
   await reader.follow("account create carol").ends();
   await approve("asset create", ["ISSUER_KEY", keyIn(reader, "acme/admin.key")]);
   await reader.follow("issue alice").ends();
   for (const command of ["overdraft", "freeze", "unfreeze"]) await approve(`account ${command}`);
+}
+
+async function manageKeys(reader: Follower): Promise<void> {
+  const list = (key: string) => reader.follow("account list", ["payments-1", key]);
+  for (const command of ["key create payments-1", "--add payments-1", "account list", "key create payments-2"])
+    await reader.follow(command).ends();
+  await reader.follow("--add payments-2", ["OLD_KEY", keyIn(reader, "payments-1.key")]).ends();
+  await list("payments-1").ends(/ACCESS_DENIED/, 3);
+  await list("payments-2").ends();
+  await reader.follow("key create acme-manager-2").ends();
+  await reader.follow("grants plan manager.json", ["NEW_KEY", keyIn(reader, "acme-manager-2.key")]).ends();
+  await reader
+    .follow("grants approve manager.json")
+    .ends(new RegExp(`removes the key ${keyIn(reader, "payments-2.key")}`), 4);
+  const [command] = /grants approve --pending \w+/.exec(await reader.shell("npx x status --dir birch").ends()) ?? [];
+  await reader.shell(`npx narses-ledger ${command} --dir birch`).ends();
+  await list("payments-2").ends(/ACCESS_DENIED/, 3);
 }
 
 test("one owner administers a ledger", async () => {
@@ -56,7 +72,7 @@ test("one owner administers a ledger", async () => {
 test("four parties found and administer a ledger, replace a party and restore a backup", {
   timeout: 1_800_000,
 }, async () => {
-  const reader = readerOf("operate/as-a-party.md", ADMINISTRATION);
+  const reader = readerOf("operate/as-a-party.md", ADMINISTRATION, "applications/ledger-keys.md");
   const ports = [...(await reservePorts(9))];
   const host = (name: string): Edit => [`${name}.example`, `127.0.0.1:${ports.pop()}`];
   const as = (party: string, command: string, ...edits: readonly Edit[]) =>
@@ -79,19 +95,18 @@ test("four parties found and administer a ledger, replace a party and restore a 
 
   for (const party of [...staying, "delta"]) {
     await as(party, "member new acme ", host("acme")).ends();
+    await as(party, "mv acme/manager.key").ends();
     await reader.shell(`cp ${party}/member.json ${party}.json`).ends();
   }
   // The page on administration names its accounts without a bank's prefix.
   const names: Edit = ["--strict", "--strict --grant acme=alice --grant acme=carol"];
   await reader.follow("init founding", ["npx", "NARSES_PROFILE=0.3 npx"], names).ends();
   await Promise.all([...staying, "delta"].map((party) => joinAndStart(party, "acme")));
-  for (const command of ["create ACME:alice", "create BIRCH:bob", "bob 30.00", "plan upgrade.json"])
+  for (const command of ["--opening 100.00", "create DE23", "30.00 EUR", "plan upgrade.json"])
     await reader.follow(command).ends();
   await apply("upgrade.json");
   await reader.shell("npx narses-ledger asset create USD --decimals 2").ends(/--issuer [0-9a-f]{64}/, 4);
   await administer(reader, async (key) => {
-    await reader.shell(`npx narses-ledger cluster plan admit.json --admit ${key}`).ends();
-    await apply("admit.json");
     await reader.shell("npx narses-ledger grants plan grants.json").ends();
     const file = join(reader.directory, "grants.json");
     writeFileSync(file, readFileSync(file, "utf8").replace('"keys": [', `"keys": ["${key}",`));
@@ -99,12 +114,14 @@ test("four parties found and administer a ledger, replace a party and restore a 
     await reader.shell("npx narses-ledger grants approve grants.json").ends();
   });
 
+  await manageKeys(reader);
+
   await reader.follow("cluster show").ends();
   await reader.follow("member new elm", host("elm"), ["cluster.json", "acme/cluster.json"]).ends();
   const elm = reader.follow("start --home elm");
   await elm.prints(/waiting until/);
   await reader.shell("cp elm/member.json elm.json").ends();
-  await reader.follow("plan elm-joins", ["DELTA_KEY", keyIn(reader, "delta.json", "adminKey")]).ends();
+  await reader.follow("plan elm-joins").ends();
   const parties = [...staying, "elm"];
   await apply("elm-joins.json", "elm");
   await elm.prints(READY);
@@ -125,7 +142,7 @@ test("four parties found and administer a ledger, replace a party and restore a 
   await reader.follow("--new-cluster").ends();
   for (const party of staying) await as(party, "recover sign").ends();
   await Promise.all(parties.map((party) => joinAndStart(party, "acme-2")));
-  await reader.follow("bob 1.00").ends();
-  await reader.shell("npx narses-ledger account show BIRCH:bob --dir elm-2").ends(/31\.00/);
+  await reader.follow("1.00 EUR --dir acme-2").ends();
+  await reader.shell("npx narses-ledger account show DE23100000020000000001 --dir elm-2").ends(/31\.00/);
   expect(reader.notRun).toEqual([]);
 });

@@ -137,6 +137,7 @@ export const SECTIONS: readonly Section[] = [
       "ledger",
       "ledger-administration",
       "ledger-control",
+      "ledger-keys",
       "ledger-audit",
       "payment-files",
       "explorer",
