@@ -12,6 +12,10 @@ export interface Bank extends Connection {
   readonly party: Party;
 }
 
+/** Returns the bank under whose IBANs an account lies, whether or not the account exists. */
+export const bankOf = (banks: readonly Bank[], account: string): Bank | undefined =>
+  banks.find(({ party }) => mayOpen(party, account));
+
 export async function connectBanks(
   founders: readonly Founder[],
   dir: string,

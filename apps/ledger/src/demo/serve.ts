@@ -16,6 +16,7 @@ import { FileDesk } from "./file-desk.ts";
 import { planDay } from "./payment-day.ts";
 import { sampleFile } from "./sample-file.ts";
 import type { Stage } from "./scenario.ts";
+import { StandInAccounts } from "./stand-in-accounts.ts";
 import { startTraffic } from "./traffic.ts";
 import { Visitors } from "./visitors.ts";
 
@@ -35,6 +36,7 @@ const FILE_REQUEST = z.strictObject({
     .regex(BATCH_ID_PATTERN, { error: "the name of a run must be 1 to 48 characters from A-Z a-z 0-9 . _ -" })
     .optional(),
   repeat: z.boolean().optional(),
+  standIns: z.enum(["offer", "pay"], { error: "standIns must be offer or pay" }).optional(),
 });
 
 async function bodyOf<T>(schema: z.ZodType<T>, json: Promise<unknown>): Promise<T> {
@@ -79,7 +81,7 @@ function addRoutes(app: OpenAPIHono, guard: GatewayGuard, { director, visitors, 
     guard.allow(context, "operator", 1);
     const file = await bodyOf(FILE_REQUEST, context.req.json());
     await opened();
-    return context.json(await desk.pay(file));
+    return context.json(await desk.take(file));
   });
 }
 
@@ -118,7 +120,7 @@ export async function serveDemo(
       addRoutes(app, guard, {
         director,
         visitors: new Visitors(ledger, stage.banks),
-        desk: new FileDesk(stage.banks, signal),
+        desk: new FileDesk(stage.banks, new StandInAccounts(ledger, stage.banks), signal),
         opened: () => opening,
       });
       source.addEvent("demo", () => director.view());

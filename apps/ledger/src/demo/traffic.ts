@@ -5,8 +5,7 @@
 import { count, refusalOf } from "narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import { transferOf, type ImportPlan } from "../import/plan.ts";
-import { mayOpen } from "../state-machine/names.ts";
-import { openAccounts, type Bank } from "./banks.ts";
+import { bankOf, openAccounts, type Bank } from "./banks.ts";
 
 /** The number of payments per second. */
 const PACE = 4;
@@ -42,7 +41,7 @@ export async function startTraffic({ ledger, banks, plan, signal, happened }: Tr
     const payment = plan.payments[next++ % plan.payments.length];
     if (payment === undefined) return;
     const [from, to] = round % 2 === 0 ? [payment.from, payment.to] : [payment.to, payment.from];
-    const bank = banks.find(({ party }) => mayOpen(party, from));
+    const bank = bankOf(banks, from);
     if (bank === undefined) return;
     waiting++;
     bank.ledger

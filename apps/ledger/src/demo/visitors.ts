@@ -4,6 +4,7 @@ import type { AdminOperation, Party } from "../state-machine/operations.ts";
 import type { Bank } from "./banks.ts";
 import { APPROVALS } from "./founding.ts";
 
+export const VISITOR_PREFIX = "you.";
 const BALANCE = "1000.00";
 const ACCOUNTS_PER_VISITOR = 1_000;
 /** The grants have room for only so many. An earlier visitor keeps its accounts, but opens no further one. */
@@ -34,7 +35,7 @@ export class Visitors {
   }
 
   async #admit(publicKey: string): Promise<Welcome> {
-    const id = `you.${publicKey.slice(0, 6)}`;
+    const id = VISITOR_PREFIX + publicKey.slice(0, 6);
     const party = { name: `Visitor ${id}`, keys: [publicKey], prefixes: [id], accountsMax: ACCOUNTS_PER_VISITOR };
     const visitors = [...this.#visitors.filter(({ keys }) => !keys.includes(publicKey)), party].slice(
       -VISITORS_GRANTED,

@@ -21,6 +21,8 @@ export const OPENING_BALANCE = "10000.00";
 export interface FileOptions extends Omit<PaymentFileOptions, "decimals"> {
   /** The name of the file, for messages. */
   readonly name: string;
+  /** The file as the caller has read and changed it. It replaces what the bytes say. */
+  readonly parsed?: PaymentFile | undefined;
   readonly batchId?: string | undefined;
   readonly openingBalance?: string | undefined;
   readonly newAccounts?: NewAccounts | undefined;
@@ -73,7 +75,7 @@ export async function prepareFile(
   if (since === undefined && !BATCH_ID_PATTERN.test(batchId))
     throw usage("--batch-id must have 1 to 48 characters from A-Z a-z 0-9 . _ -", "batch-id");
   const decimals = new Map(assets.map((asset) => [asset.code, asset.decimals]));
-  const parsed = readPaymentFile(bytes, { ...options, decimals, idsPerPayer: since !== undefined });
+  const parsed = options.parsed ?? readPaymentFile(bytes, { ...options, decimals, idsPerPayer: since !== undefined });
   requireNoProblems(name, parsed.problems);
   // A journal accounts for all money itself, so its payments are made in order and get no opening balances.
   const inOrder = parsed.format === "journal" || overdrafts;
