@@ -160,6 +160,34 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     await picture("cluster");
   });
 
+  const PHONE = { width: 375, height: 667 };
+  /** Returns whether all of the element lies on the screen without scrolling. */
+  async function isOnScreen(element: Locator): Promise<boolean> {
+    const box = await element.boundingBox();
+    const screen = element.page().viewportSize();
+    if (box === null || screen === null) return false;
+    return box.x >= 0 && box.y >= 0 && box.x + box.width <= screen.width && box.y + box.height <= screen.height;
+  }
+
+  async function openAt(viewport: typeof PHONE): Promise<Page> {
+    const other = await browser.newPage({ viewport });
+    onTestFinished(() => other.close());
+    other.setDefaultTimeout(PATIENCE_MS);
+    await other.goto(address);
+    return other;
+  }
+
+  test.each([{ width: 1_366, height: 768 }, PHONE])(
+    "the first screen of $width pixels shows a verified payment, a Kill button and the headline",
+    async (viewport) => {
+      const other = await openAt(viewport);
+      const payment = other.locator(".latest .payment", { hasText: /\d EUR paid in block \d+ ✓\s*NL\w+ → NL/ });
+      await payment.waitFor();
+      const shown = [payment, other.getByRole("button", { name: "Kill the primary" }), other.locator("h1")];
+      expect(await Promise.all(shown.map(isOnScreen))).toEqual([true, true, true]);
+    },
+  );
+
   const drop = (name: string, text: string): Promise<void> =>
     page.locator("#payment-file").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
@@ -191,16 +219,15 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
 
   test("asks for the run of a CSV file, and explains the files that it cannot pay", async () => {
     const [from, to] = await page.locator("#results .account").allInnerTexts();
-    const table = (payer = from): string => `id,from,to,amount,asset,reference\n1,${payer},${to},5.00,EUR,<b>Tea</b>\n`;
-    await drop("tea.csv", table());
+    const table = `id,from,to,amount,asset,reference\n1,${from},${to},5.00,EUR,<b>Tea</b>\n`;
+    await drop("tea.csv", table);
     await page.getByLabel("Name of the run").fill("tea-1");
     await page.getByRole("button", { name: "Pay this run" }).click();
     await page.getByText("Run tea-1: 1 paid").waitFor();
     expect(await page.locator("#results").innerText()).toContain("<b>Tea</b>");
     for (const [text, problem] of [
       ["", "the file is empty"],
-      [table("issuance.EUR"), "no bank of this demo keeps"],
-      [table().replace("5.00", "five"), "bad.csv:2"],
+      [table.replace("5.00", "five"), "bad.csv:2"],
       ["x".repeat(300_000), "up to 256 KiB"],
     ] as const) {
       await drop("bad.csv", text);
@@ -435,6 +462,42 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     await show("File");
     await page.getByRole("button", { name: "Pay the sample file" }).click();
     await page.getByText("Run BILLS-1: 3 paid").waitFor();
+  });
+
+  test("on a phone, shows the rows of a foreign file and pays them once among the demo's banks", async () => {
+    await page.setViewportSize(PHONE);
+    const payer = "DE89370400440532013000";
+    const table = `id,from,to,amount,asset,reference\n1,${payer},shop,5.00,USD,<b>Tea</b>\n2,shop,farm,2.00,EUR,\n`;
+    await drop("März 2027.csv", table);
+    await page.locator(".answer:focus", { hasText: "Check the 2 orders of März 2027.csv" }).waitFor();
+    const accept = page.getByRole("button", { name: "Pay among the demo's banks" });
+    expect(await isOnScreen(accept)).toBe(true);
+    expect(await page.locator("#offer tbody tr").first().innerText()).toMatch(
+      new RegExp(`<b>Tea</b>\\s+${payer}\\s+as NL\\w{16}\\s+shop\\s+as NL\\w{16}\\s+5.00 USD\\s+as EUR`),
+    );
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(PHONE.width);
+    await picture("offer");
+    await accept.click();
+    await page.getByText("Run run-1: 2 paid, 0 replayed").waitFor();
+    await page.getByRole("button", { name: "Send the same file again" }).click();
+    await page.getByText("Run run-1: 0 paid, 2 replayed").waitFor();
+    await picture("stand-ins");
+    await page.locator("#results .from .account").first().click();
+    await page.getByText(`Stand-in for ${payer}`).waitFor();
+    await page.locator(".balance", { hasText: "999,995.00 EUR" }).waitFor();
+  });
+
+  test("the first screen's button kills the primary, payments go on, and the button starts it again", async () => {
+    const phone = await openAt(PHONE);
+    await phone.getByRole("button", { name: "Kill the primary" }).click();
+    const start = phone.getByRole("button", { name: /^Start replica \d again$/ });
+    await start.waitFor();
+    const blocks = await phone.locator(".replica.good dd:first-of-type").allInnerTexts();
+    const newest = Math.max(...blocks.map((text) => Number.parseInt(text, 10)));
+    const paidIn = async (): Promise<number> => Number(await phone.locator(".latest a").first().innerText());
+    await expect.poll(paidIn, { timeout: PATIENCE_MS }).toBeGreaterThan(newest + 10);
+    await start.click();
+    await phone.getByRole("heading", { name: "All 4 replicas vote" }).waitFor();
   });
 
   test("contacts only its gateway, and reports no errors", () => {

@@ -10,7 +10,7 @@ import { count, grouped, Mark, Problem, useLoaded } from "./parts.tsx";
 import { accountsOf, Sums } from "./positions.tsx";
 import { capitalised, listed } from "./words.ts";
 
-/** The banks open their accounts before any visitor does, so the first page has all of them. */
+/** The banks open their accounts first, so one page has all their customers. It may lack later stand-ins. */
 const ACCOUNTS = { type: "accounts", offset: 0, limit: 250 } as const;
 
 type Books = AccountsAnswer & GrantsAnswer & Pick<SummaryAnswer, "assets"> & { readonly seq: number };
@@ -44,7 +44,7 @@ function Bank({ name, replicas, books }: DemoBank & { readonly books: Books | un
   );
 }
 
-function Powers({ assets, parties, seq }: Books): JSX.Element {
+function Powers({ assets, parties, seq, accounts, total }: Books): JSX.Element {
   const issuers = assets.map(({ code, issuer, supply }) => {
     const name = parties.find(({ keys }) => keys.includes(issuer))?.name ?? `the key ${issuer}`;
     return `Only ${name} may issue ${code}, and ${grouped(supply)} ${code} exist. `;
@@ -55,6 +55,7 @@ function Powers({ assets, parties, seq }: Books): JSX.Element {
       <summary>
         {issuers}
         <Mark holds /> The balances are proven as of block {seq}.
+        {accounts.length < total && ` They cover the first ${accounts.length} of ${total} accounts.`}
       </summary>
       <p>Every bank sees every payment. The gateway reports these powers:</p>
       <ul>
@@ -72,7 +73,7 @@ export function Banks({ banks }: { readonly banks: readonly DemoBank[] }): JSX.E
   const books = useRef<Books | undefined>(undefined);
   books.current = loaded.value ?? books.current;
   return (
-    <section aria-label="The banks">
+    <section class="books" aria-label="The banks">
       <ul class="banks">
         {banks.map((bank) => (
           <Bank key={bank.name} {...bank} books={books.current} />

@@ -10,6 +10,7 @@ import { Chart } from "./chart.tsx";
 import { Buttons, Reset } from "./demo-buttons.tsx";
 import { Exposed } from "./exposed.tsx";
 import { Introduction } from "./introduction.tsx";
+import { LatestPayment } from "./latest-payment.tsx";
 import { blocks, convicted, decisions, demo, lost, rate, stalled, view } from "./live.ts";
 import { Messages } from "./messages.tsx";
 import { Card, Mark, timeOf } from "./parts.tsx";
@@ -139,28 +140,31 @@ export function Cluster(): JSX.Element {
       : `A decision needs a quorum of ${quorum} out of ${n} replicas. Only crashes are tolerated.`;
   return (
     <>
-      <Introduction cluster={cluster} />
-      {demo.value !== undefined && <Banks banks={demo.value.banks} />}
-      <section class="headline">
-        <h1 class={verdict.tone}>{verdict.text}</h1>
-        <p class={`agreement ${states.tone}`}>{states.text}</p>
-        <p class="soft">
-          {survives} The primary of view {current} is replica {primary}. The gateway reports the state of the replicas,
-          and this browser cannot verify it.
-        </p>
-      </section>
-      <ul class="replicas">
-        {cluster.replicas.map((replica) => (
-          <Replica
-            key={replica.replica}
-            of={replica}
-            leads={replica.replica === primary}
-            caught={liars.includes(replica.replica)}
-            agreement={agreement}
-          />
-        ))}
-      </ul>
-      {demo.value !== undefined && <Reset />}
+      <div class="overview">
+        <Introduction cluster={cluster} />
+        {demo.value !== undefined && <LatestPayment primary={primary} />}
+        {demo.value !== undefined && <Banks banks={demo.value.banks} />}
+        <section class="headline">
+          <h1 class={verdict.tone}>{verdict.text}</h1>
+          <p class={`agreement ${states.tone}`}>{states.text}</p>
+          <p class="soft">
+            {survives} The primary of view {current} is replica {primary}. The gateway reports the state of the
+            replicas, and this browser cannot verify it.
+          </p>
+        </section>
+        <ul class="replicas">
+          {cluster.replicas.map((replica) => (
+            <Replica
+              key={replica.replica}
+              of={replica}
+              leads={replica.replica === primary}
+              caught={liars.includes(replica.replica)}
+              agreement={agreement}
+            />
+          ))}
+        </ul>
+        {demo.value !== undefined && <Reset />}
+      </div>
       <div class="columns">
         <div class="stack">
           <ViewChange />

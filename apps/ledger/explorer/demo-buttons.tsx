@@ -3,6 +3,7 @@ import { useRef, useState } from "preact/hooks";
 import type { JSX } from "preact";
 import { LIES, type DemoAction, type DemoReplica, type Lie } from "../src/gateway/api.ts";
 import { post } from "./gateway.ts";
+import { demo } from "./live.ts";
 import { Problem } from "./parts.tsx";
 
 const LIE_NAMES: Readonly<Record<Lie, string>> = {
@@ -71,6 +72,28 @@ export function Buttons({ replica, state, cutOff, lie }: DemoReplica): JSX.Eleme
         ))}
       {problem !== undefined && <Problem error={problem} />}
     </div>
+  );
+}
+
+/** Kills the primary. While a replica is dead, it starts that one instead, so a second click keeps the quorum. */
+export function KillPrimary({ primary }: { readonly primary: number }): JSX.Element {
+  const [problem, setProblem] = useState<unknown>(undefined);
+  const replicas = demo.value?.replicas ?? [];
+  const down = replicas.find(({ state }) => state === "killed" || state === "starting");
+  const isPossible = down === undefined ? replicas[primary]?.state === "running" : down.state === "killed";
+  const act = (): void => {
+    setProblem(undefined);
+    const action: DemoAction = down === undefined ? "kill" : "start";
+    post(`demo/replicas/${down?.replica ?? primary}`, { action }).catch(setProblem);
+  };
+  const repair = down?.state === "killed" ? `Start replica ${down.replica} again` : "Starting…";
+  return (
+    <>
+      <button type="button" class="primary" aria-disabled={!isPossible} onClick={() => isPossible && act()}>
+        {down === undefined ? "Kill the primary" : repair}
+      </button>
+      {problem !== undefined && <Problem error={problem} />}
+    </>
   );
 }
 

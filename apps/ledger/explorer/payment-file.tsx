@@ -1,64 +1,45 @@
-/** The demo's view that hands a payment file to a bank, and shows the result of each row. */
+/** The demo's view that hands a payment file to the banks, and shows the result of each row. */
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
-import { DROPPED_BYTES_MAX, TOO_LARGE, type DroppedFile, type FileResults } from "../src/demo/file-api.ts";
+import { useEffect, useRef, useState } from "preact/hooks";
+import {
+  DROPPED_BYTES_MAX,
+  TOO_LARGE,
+  type DroppedFile,
+  type FileOffer,
+  type FileResults,
+} from "../src/demo/file-api.ts";
 import { DropZone } from "./drop-zone.tsx";
+import { Offer } from "./file-offer.tsx";
+import { FileRows } from "./file-rows.tsx";
 import { get, post, Refused } from "./gateway.ts";
-import { AccountLink, BlockLink, Card, grouped, Problem, Texts } from "./parts.tsx";
+import { Card, Problem } from "./parts.tsx";
 import { toBase64 } from "./proofs.ts";
 import { save } from "./save.ts";
 
 type Step =
   | { readonly is: "waiting"; readonly file: DroppedFile }
-  | { readonly is: "done"; readonly results: FileResults }
+  | { readonly is: "offered"; readonly offer: FileOffer; readonly file: DroppedFile }
+  | { readonly is: "done"; readonly results: FileResults; readonly file: DroppedFile }
   | { readonly is: "stopped"; readonly error: unknown; readonly file?: DroppedFile };
 
 const SAMPLE_NAME = "bills.xml";
 const sample = async (): Promise<string> => (await get<{ readonly sample: string }>("demo/file")).sample;
 
-function Results({ bank, run, rows }: FileResults): JSX.Element {
+function Results({ bank, run, rows, again }: FileResults & { readonly again: () => void }): JSX.Element {
   const counts = ["paid", "replayed", "refused"].map(
     (kind) => `${rows.filter(({ status }) => status === kind).length} ${kind}`,
   );
   return (
     <Card id="results" title={`Run ${run}: ${counts.join(", ")}`}>
-      <p class="soft">{bank} signed these orders and reports their results. Open a block to verify a payment.</p>
-      <table class="lines">
-        <thead>
-          <tr>
-            <th>order</th>
-            <th>to</th>
-            <th class="right">amount</th>
-            <th>result</th>
-            <th>why</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ line, id, to, amount, asset, reference, status, block, message }) => (
-            <tr key={`${line} ${id}`}>
-              <td class="first">
-                <bdi>{id}</bdi> <Texts reference={reference} />
-              </td>
-              <td class="third">
-                <AccountLink id={to} />
-              </td>
-              <td class="second right amount">
-                {grouped(amount)} {asset}
-              </td>
-              <td class={`fourth ${status === "refused" ? "refusal" : "plus"}`}>{status}</td>
-              <td class="fifth">
-                {block === undefined ? (
-                  <bdi>{message}</bdi>
-                ) : (
-                  <>
-                    Block <BlockLink seq={block} /> {status === "replayed" ? "had already paid it." : "paid it."}
-                  </>
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <p class="soft">
+        {bank} signed these orders, and the demo reports the results. Open a block to verify a payment.
+      </p>
+      <p>
+        <button type="button" onClick={again}>
+          Send the same file again
+        </button>
+      </p>
+      <FileRows rows={rows} />
     </Card>
   );
 }
@@ -114,11 +95,19 @@ function Stopped({ error, file, send }: StoppedProps): JSX.Element {
 
 export function PaymentFile(): JSX.Element {
   const [step, setStep] = useState<Step | undefined>(undefined);
+  const answerBox = useRef<HTMLDivElement>(null);
+  // On a phone the rows begin below the screen, and the button that had the focus is gone.
+  useEffect(() => {
+    if (step?.is !== "offered" && step?.is !== "done") return;
+    answerBox.current?.focus({ preventScroll: true });
+    answerBox.current?.scrollIntoView();
+  }, [step]);
   const stop = (error: unknown): void => setStep({ is: "stopped", error });
   const send = async (file: DroppedFile): Promise<void> => {
     setStep({ is: "waiting", file });
     try {
-      setStep({ is: "done", results: await post<FileResults>("demo/file", file) });
+      const answer = await post<FileResults | FileOffer>("demo/file", file);
+      setStep("offered" in answer ? { is: "offered", offer: answer, file } : { is: "done", results: answer, file });
     } catch (error) {
       setStep({ is: "stopped", error, file });
     }
@@ -127,7 +116,7 @@ export function PaymentFile(): JSX.Element {
     if (file === undefined || step?.is === "waiting") return;
     if (more.length > 0) return stop("Drop one file at a time. None of these was sent.");
     if (file.size > DROPPED_BYTES_MAX) return stop(TOO_LARGE);
-    await send({ name: file.name, content: toBase64(new Uint8Array(await file.arrayBuffer())) });
+    await send({ name: file.name, content: toBase64(new Uint8Array(await file.arrayBuffer())), standIns: "offer" });
   };
   const paySample = async (): Promise<void> => take([new File([await sample()], SAMPLE_NAME)]);
   const saveSample = async (): Promise<void> => save(SAMPLE_NAME, await sample(), "application/xml");
@@ -139,9 +128,9 @@ export function PaymentFile(): JSX.Element {
           change an amount in it, and see what happens.
         </p>
         <DropZone id="payment-file" onFiles={(files) => take(files).catch(stop)}>
-          <b>Drop a SEPA file (pain.001) or a CSV file here, or choose one</b>
+          <b>Drop a SEPA (pain.001), CSV or JSON file here, or choose one</b>
           <span class="soft">
-            The bank of the first payer signs it. A CSV file needs the columns id, from, to, amount and asset.
+            It may be your own, with any accounts. A table needs the columns id, from, to, amount and asset.
           </span>
         </DropZone>
         <p class="buttons">
@@ -161,7 +150,10 @@ export function PaymentFile(): JSX.Element {
           {step?.is === "stopped" && <Stopped {...step} send={send} />}
         </div>
       </Card>
-      {step?.is === "done" && <Results {...step.results} />}
+      <div ref={answerBox} class="answer" tabIndex={-1}>
+        {step?.is === "offered" && <Offer {...step.offer} file={step.file} send={send} />}
+        {step?.is === "done" && <Results {...step.results} again={() => void send(step.file)} />}
+      </div>
     </>
   );
 }
