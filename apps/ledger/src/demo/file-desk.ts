@@ -70,7 +70,7 @@ export class FileDesk {
   #read(bytes: Uint8Array, allowsStandIns: boolean): Reading {
     const parsed = allowsStandIns
       ? readInAnyCurrency(bytes)
-      : readPaymentFile(bytes, { asset: "EUR", decimals: new Map([["EUR", 2]]) });
+      : readPaymentFile(bytes, { asset: "EUR", decimals: new Map([["EUR", 2]]), idsPerPayer: true });
     if (parsed.problems.length > 0) return { bytes, parsed, orders: [] };
     const orders = parsed.payments.map((payment) =>
       allowsStandIns ? withStandIns(this.#banks, payment) : { inFile: payment, payment },

@@ -4,9 +4,9 @@
  */
 import { hash } from "node:crypto";
 import type { Payment } from "../csv/formats.ts";
-import { isDerivedId } from "../csv/mapped-layout.ts";
 import type { PaymentFile } from "../csv/payment-table.ts";
 import { readPaymentFile } from "../files/payment-file.ts";
+import { shownRow } from "../import/results.ts";
 import { ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
 import { bankOf, type Bank } from "./banks.ts";
 import type { FileRow } from "./file-api.ts";
@@ -25,7 +25,7 @@ class EveryCurrency extends Map<string, number> {
 }
 
 export const readInAnyCurrency = (bytes: Uint8Array): PaymentFile =>
-  readPaymentFile(bytes, { asset: "EUR", decimals: new EveryCurrency() });
+  readPaymentFile(bytes, { asset: "EUR", decimals: new EveryCurrency(), idsPerPayer: true });
 
 /** The numbers of stand-ins have ten digits, so none of them is a customer's. */
 const FIRST_NUMBER = 1_000_000_000;
@@ -60,9 +60,7 @@ export const isRewritten = ({ inFile, payment }: Order): boolean =>
   inFile.from !== payment.from || inFile.to !== payment.to || inFile.asset !== payment.asset;
 
 export function rowOf({ inFile, payment }: Order): FileRow {
-  const { line, from, to, amount, asset, reference, otherId } = payment;
-  const id = otherId !== undefined && isDerivedId(payment.id) ? otherId : payment.id;
-  const row = { line, id, from, to, amount, asset, reference };
+  const row = shownRow(payment);
   return isRewritten({ inFile, payment })
     ? { ...row, inFile: { from: inFile.from, to: inFile.to, asset: inFile.asset } }
     : row;

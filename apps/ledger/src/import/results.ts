@@ -18,7 +18,14 @@ interface Outcome {
   readonly message?: string;
 }
 
-export type RowResult = Pick<Payment, "line" | "id" | "from" | "to" | "amount" | "asset" | "reference"> & Outcome;
+type ShownRow = Pick<Payment, "line" | "id" | "from" | "to" | "amount" | "asset" | "reference">;
+export type RowResult = ShownRow & Outcome;
+
+export function shownRow({ line, id, otherId, from, to, amount, asset, reference }: Payment): ShownRow {
+  // The customer knows a credit transfer by its own id, even if the file repeats that id.
+  const own = otherId !== undefined && isDerivedId(id) ? otherId : id;
+  return { line, id: writtenId(own), from, to, amount, asset, reference };
+}
 
 /** Without a run, nothing tells a paid row from the same row in next month's file. */
 export const GUESSED = { code: "GUESSED", message: "taken for an earlier payment with the same content" } as const;
@@ -40,12 +47,7 @@ export function resultsOf(
     const remark = plan.isStrict === true ? remarkOn(payment, paid, plan) : isGuess && paid.replayed && GUESSED;
     return { status: paid.replayed ? "replayed" : "paid", block: paid.seq, ...remark };
   };
-  return payments.map((payment) => {
-    const { line, from, to, amount, asset, reference, otherId } = payment;
-    // The customer knows a credit transfer by its own id, even if the file repeats that id.
-    const id = otherId !== undefined && isDerivedId(payment.id) ? otherId : payment.id;
-    return { line, id: writtenId(id), from, to, amount, asset, reference, ...outcomeOf(payment) };
-  });
+  return payments.map((payment) => ({ ...shownRow(payment), ...outcomeOf(payment) }));
 }
 
 /** A row of a dry run. Its status says what is true now, and `expected` what the import would make of it. */
