@@ -81,6 +81,8 @@ function readSegment(directory: string, first: number, onDamage?: (problem: stri
   const bytes = readFileSync(file);
   if (bytes.readUInt32BE(PRELUDE_BYTES - 4) !== crc32(bytes.subarray(0, PRELUDE_BYTES - 4)))
     throw invalid(file, first, `its first ${PRELUDE_BYTES} bytes are damaged`);
+  if (bytes.toString("latin1", 0, MAGIC.length) !== MAGIC)
+    throw invalid(file, first, "it is not a segment of an archive");
   const format = bytes.readUInt8(MAGIC.length);
   if (format !== FORMAT)
     throw new NarsesError(

@@ -79,7 +79,15 @@ export function archivedChain({ name, cluster, first, last, get }: BlockArchive)
     // Signals can be handled only between blocks.
     for (let seq = first; seq <= last; seq++) yield await yieldToEventLoop(get(seq));
   }
-  const parent = first === 0 ? NULL_DIGEST : codecOf(cluster).decodeBlock(get(first)).header.parent;
+  const header = first === 0 ? undefined : codecOf(cluster).decodeBlock(get(first)).header;
+  // Nobody signs the archive's own numbering, from which the report says where the chain begins.
+  if (header !== undefined && header.seq !== first)
+    throw new NarsesError(
+      "RECEIPT_INVALID",
+      `${name} claims to begin with block ${first}, but its first block is ${header.seq}; do not rely on it`,
+      { check: "sequence", seq: first },
+    );
+  const parent = header?.parent ?? NULL_DIGEST;
   return { name, pruned: first === 0 ? undefined : first - 1, parent, certified: undefined, blocks: blocks() };
 }
 

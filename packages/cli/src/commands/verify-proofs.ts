@@ -6,7 +6,7 @@ import { EXIT, type Exit } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import { readStateReceipt } from "../receipts/state-file.ts";
-import { attestationText, endedEpochFields } from "../receipts/attestation.ts";
+import { attestationText, endedEpochFields, timeText } from "../receipts/attestation.ts";
 import { argument, type Args, type CommandContext } from "../context.ts";
 import { fields } from "../table.ts";
 
@@ -46,7 +46,7 @@ export async function state({ output }: CommandContext, args: Args, flags: Clien
     ["key", key],
     ["value", present ? JSON.stringify(value) : "none: proven absent"],
     ["after block", `${seq} ${block}`],
-    ["time", new Date(timestampMs).toISOString()],
+    ["time", timeText(timestampMs)],
     ["attested by", attestationText(verified, cluster)],
     ...endedEpochFields(verified),
   ]);

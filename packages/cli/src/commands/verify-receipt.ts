@@ -7,7 +7,7 @@ import { clusterPath, type ClientFlags } from "../options.ts";
 import { toJson, type Output } from "../output.ts";
 import { readCluster } from "../locations.ts";
 import type { Product } from "../product.ts";
-import { attestationText, endedEpochFields } from "../receipts/attestation.ts";
+import { attestationText, endedEpochFields, timeText } from "../receipts/attestation.ts";
 import { readReceiptFile, type StoredReceipt } from "../receipts/receipt-file.ts";
 import { approvalBeside, approvalText } from "../snapshot/approval.ts";
 import { originText } from "../snapshot/format.ts";
@@ -72,6 +72,9 @@ function verifyStored(
   });
 }
 
+/** A receipt ends with the client's signature, which tells its bundle from all others. */
+const bundleNameOf = ({ bytes }: StoredReceipt): string => Buffer.from(bytes.subarray(-64)).toString("base64");
+
 function receiptText(
   receipt: VerifiedReceipt,
   cluster: ClusterConfig,
@@ -94,7 +97,7 @@ function receiptText(
     ["result", outcome],
     ["signed by", `client key ${Buffer.from(receipt.publicKey).toString("hex")}`],
     ["block", `${receipt.seq} ${receipt.block}`],
-    ["time", new Date(receipt.timestampMs).toISOString()],
+    ["time", timeText(receipt.timestampMs)],
     ["attested by", attestationText(receipt, cluster)],
     ...endedEpochFields(receipt),
     ...(origin === undefined ? [] : [["cluster", originText(origin)] as const, ["recovery", approval] as const]),
@@ -117,8 +120,14 @@ export async function receipt(
   const blocks = new Set<number>();
   const ended = new Map<number, NonNullable<VerifiedReceipt["endedEpoch"]>>();
   let only: VerifiedReceipt | undefined;
+  // A file can repeat a line, or name one operation under several ids. That proves no further operation.
+  const counted = new Set<string>();
   for (const entry of stored) {
+    const bundle = bundleNameOf(entry);
     for (const verified of verifyStored(entry, cluster, file, vocabulary)) {
+      const place = `${verified.seq}/${bundle}/${verified.rid}`;
+      if (counted.has(place)) continue;
+      counted.add(place);
       blocks.add(verified.seq);
       if (verified.kind === "query") queries++;
       else operations++;
@@ -138,6 +147,7 @@ export async function receipt(
       receiptText(only, cluster, output, { ...vocabulary, approval }),
     );
   } else {
+    const bundles = new Set(stored.map(bundleNameOf)).size;
     const attesters = traitsOf(cluster).faults === "byzantine" ? "f+1 replicas" : "one replica";
     const remarks = [
       ...(refused === 0 ? [] : [`NOT APPLIED: ${plural(refused, vocabulary.operation)}, which the cluster refused`]),
@@ -149,7 +159,7 @@ export async function receipt(
     output.result(
       {
         valid: true,
-        bundles: stored.length,
+        bundles,
         [`${vocabulary.operation}s`]: operations,
         blocks: blocks.size,
         ...(refused > 0 && { refused }),
@@ -159,7 +169,7 @@ export async function receipt(
         ...(problems.length > 0 && { problems }),
       },
       `${output.style("green", "valid")}: ` +
-        `${plural(operations, vocabulary.operation)} in ${plural(stored.length, "bundle")} of ` +
+        `${plural(operations, vocabulary.operation)} in ${plural(bundles, "bundle")} of ` +
         `${plural(blocks.size, "block")}, each attested by ${attesters} of cluster ${cluster.name}` +
         remarks.map((remark) => `\n${output.style("yellow", remark)}`).join(""),
     );

@@ -15,6 +15,12 @@ export function attestationText({ signers, endedEpoch }: Attested, { engine }: P
   );
 }
 
+/** Formats the attested time of a block. A header can hold a time that is too late for a `Date`. */
+export function timeText(timestampMs: number): string {
+  const date = new Date(timestampMs);
+  return Number.isNaN(date.getTime()) ? `${timestampMs} ms after 1970` : date.toISOString();
+}
+
 /** Returns the row that warns of a proof from an ended epoch, or no row. */
 export function endedEpochFields({ endedEpoch }: Pick<Attested, "endedEpoch">): readonly (readonly [string, string])[] {
   if (endedEpoch === undefined) return [];

@@ -9,6 +9,7 @@ import { unawaited } from "@narses/core/internal";
 import { RECEIPT_TYPE, receiptDocument } from "@narses/gateway/internal";
 import { CommandError, EXIT, failureOf } from "../failure.ts";
 import { requireNewFile, writeNewFile, writeWhole, type Write } from "./new-file.ts";
+import { isBase64, jsonProblem, parseProofJson } from "./proof-text.ts";
 
 /** Files above this size are not read. */
 export const RECEIPT_FILE_BYTES_MAX: number = 512 << 20;
@@ -117,7 +118,7 @@ export function openReceiptFile(file: string, cluster: ClusterConfig, write: Wri
 
 function isJson(text: string): boolean {
   try {
-    JSON.parse(text);
+    parseProofJson(text);
     return true;
   } catch {
     return false;
@@ -138,9 +139,9 @@ function asDocument(value: unknown): unknown {
 function parseLine(file: string, text: string, number: number): StoredReceipt {
   let value: unknown;
   try {
-    value = JSON.parse(text);
-  } catch {
-    throw unreadable(file, `line ${number} is not JSON; the file is damaged or is not a receipt file`);
+    value = parseProofJson(text);
+  } catch (error) {
+    throw unreadable(file, `line ${number} ${jsonProblem(error)}; the file is damaged or is not a receipt file`);
   }
   const { type, version, receipt, payments, answer } = asDocument(value) as {
     answer?: StoredReceipt["answer"];
@@ -156,7 +157,7 @@ function parseLine(file: string, text: string, number: number): StoredReceipt {
     );
   if (version !== 1)
     throw unreadable(file, `line ${number} has version ${String(version)}, but this program reads only version 1`);
-  if (!/^[A-Za-z0-9+/]+={0,2}$/.test(receipt)) throw unreadable(file, `line ${number}: "receipt" is not base64`);
+  if (!isBase64(receipt)) throw unreadable(file, `line ${number}: "receipt" is not base64`);
   return {
     line: number,
     ...(answer !== undefined && { answer }),

@@ -1,10 +1,10 @@
 /** Reads and writes a state receipt as one small JSON document. Verification trusts only the `receipt` bytes. */
-import { statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import type { StaleAnswer } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
 import { CommandError, EXIT } from "../failure.ts";
-import { readJsonFile } from "@narses/admin/internal";
 import { writeNewFile } from "./new-file.ts";
+import { isBase64, jsonProblem, parseProofJson } from "./proof-text.ts";
 
 const TYPE = "narses-state-receipt";
 /** Files above this size are not read. It allows for one page of the state in base64, plus the other fields. */
@@ -32,11 +32,12 @@ export function readStateReceipt(file: string): Uint8Array {
   if (statSync(file).size > STATE_FILE_BYTES_MAX) throw unreadable(`is larger than ${STATE_FILE_BYTES_MAX} bytes`);
   let value: { type?: unknown; version?: unknown; receipt?: unknown };
   try {
-    value = (readJsonFile(file) ?? {}) as typeof value;
-  } catch {
-    throw unreadable("is not JSON; the file is damaged or is not a state proof");
+    value = (parseProofJson(readFileSync(file, "utf8").replace(/^\uFEFF/, "")) ?? {}) as typeof value;
+  } catch (error) {
+    throw unreadable(`${jsonProblem(error)}; the file is damaged or is not a state proof`);
   }
   if (value.type !== TYPE || value.version !== 1 || typeof value.receipt !== "string")
     throw unreadable(`is not a state proof: it needs "type": "${TYPE}", "version": 1 and "receipt"`);
+  if (!isBase64(value.receipt)) throw unreadable('"receipt" is not base64');
   return new Uint8Array(Buffer.from(value.receipt, "base64"));
 }

@@ -55,8 +55,15 @@ export function checkRangeReceiptBytes(bytes: Uint8Array, membership: Membership
   if (!decoded.ok) throw invalid(SUBJECT, "encoding", describe(decoded.rejection));
   const { header, range, proofs } = decoded.value;
   const found = checkWitnesses(decoded.value, membership);
+  // Without an index, its root is provably absent, and every range would seem empty.
+  if (membership.cluster.parameters.orderedKeys !== true)
+    throw invalid(SUBJECT, "range-path", "this cluster keeps no order of its keys (parameters.orderedKeys)");
+  const alreadyRead = new Set<string>();
   const state: StateReader = {
     get(key) {
+      // A forged index whose nodes share children could otherwise keep the walk busy for ever.
+      if (alreadyRead.has(key)) throw invalid(SUBJECT, "range-path", `its index leads to ${JSON.stringify(key)} twice`);
+      alreadyRead.add(key);
       const proof = proofs.get(key);
       if (proof === undefined)
         throw invalid(
