@@ -175,6 +175,7 @@ export const SECTIONS: readonly Section[] = [
       "error-codes",
       "metrics",
       "limits",
+      "proof-formats",
       "payment-formats",
       "gateway-socket",
     ],

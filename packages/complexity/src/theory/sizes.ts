@@ -1,4 +1,4 @@
-/** The sizes of messages on the wire. The layouts are described in apps/docs/internals/wire-format.md. */
+/** The sizes of messages on the wire. The files of `@narses/wire` describe the layouts. */
 
 export const HEADER = 6;
 export const REPLICA_HEADER = 8;
