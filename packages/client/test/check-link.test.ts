@@ -31,3 +31,10 @@ test.each([
   const link = await linkOf(first, 8, second, own(0, 1, 2), record);
   expect(() => checkLink(link, first)).toThrow(failing("sequence"));
 });
+
+test("a malformed record is refused as invalid, and an unreadable configuration as that", async () => {
+  const malformed = await linkOf(first, 8, second, own(0, 1, 2), { firstView: -1 });
+  expect(() => checkLink(malformed, first)).toThrow(failing("value-encoding"));
+  const unreadable = await linkOf(first, 8, second, own(0, 1, 2), { config: { ...second, version: 2 } });
+  expect(() => checkLink(unreadable, first)).toThrow(expect.objectContaining({ code: "CONFIG_INVALID" }));
+});

@@ -3,6 +3,7 @@ import { encodeNextEpoch, Epochs, verifyRangeReceipt, verifyReceipt, VIEWS_PER_E
 import {
   digest,
   epoch,
+  fromHex,
   keyBounds,
   NULL_DIGEST,
   replicaId,
@@ -82,6 +83,31 @@ describe("a range receipt", () => {
       for (const [key, proof] of proofs) proofs.set(key, { ...proof, page: new Uint8Array(0) });
     });
     await expect(emptied).rejects.toThrow(failing("state-path"));
+  });
+
+  /** Proves the range in a state that has these entries and nothing else. */
+  async function readRaw(own: typeof tools, entries: Readonly<Record<string, Uint8Array>>): Promise<unknown> {
+    const state = await memoryStateStore({ hasher, bucketBits: 6 });
+    for (const [key, value] of Object.entries(entries)) state.put(key, value);
+    const header = { ...HEADER, stateRoot: state.root() };
+    const checkpoints = [0, 1].map((id) => own.checkpoint(id, header.seq, blockHash(hasher, header)));
+    const proofs = new Map(["i/a/0", ...Object.keys(entries)].map((key) => [key, state.prove(key)]));
+    const bytes = own.codec.encodeRangeReceipt({ version: 1, header, checkpoints, range, proofs });
+    return verifyRangeReceipt(bytes, own.cluster).entries;
+  }
+
+  test("cannot prove that a range is empty in a cluster without an index", async () => {
+    const unordered = testCluster(4, { parameters: { orderedKeys: false } });
+    await expect(readRaw(unordered, { [ENTRY]: VALUE })).rejects.toThrow(failing("range-path"));
+  });
+
+  test("is refused if the index leads to one node twice", async () => {
+    const emptyLeaf = fromHex("01000000000000");
+    const toNodeOne = "000000000001";
+    const once = fromHex(`02000000000001${toNodeOne}`);
+    expect(await readRaw(tools, { "i/a/0": once, "i/a/1": emptyLeaf })).toEqual([]);
+    const twice = fromHex(`02000000000002${toNodeOne}00016100000001`);
+    await expect(readRaw(tools, { "i/a/0": twice, "i/a/1": emptyLeaf })).rejects.toThrow(failing("range-path"));
   });
 
   test("is refused if the index names a key that has no value", async () => {

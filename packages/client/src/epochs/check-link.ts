@@ -1,4 +1,5 @@
 /** Verifies one link between two epochs. */
+import { NarsesError } from "@narses/core";
 import { hasher, verifyStateProof } from "@narses/crypto";
 import { decodeNextEpoch, type EpochStart, type NextEpoch } from "@narses/membership/internal";
 import { blockHash, epochKey, restrictedEpochKey } from "@narses/wire";
@@ -18,6 +19,16 @@ export function bytesOfLink(text: string): Uint8Array {
   }
 }
 
+/** @throws NarsesError RECEIPT_INVALID for a malformed record, or the errors of `parseClusterFile`. */
+function recordOf(value: Uint8Array): NextEpoch {
+  try {
+    return decodeNextEpoch(value);
+  } catch (error) {
+    if (error instanceof NarsesError) throw error;
+    throw invalid(SUBJECT, "value-encoding", `its record of the next epoch cannot be read (${String(error)})`);
+  }
+}
+
 /**
  * Verifies the link that ends the epoch `before`, and returns what it proves.
  * @throws NarsesError RECEIPT_INVALID if the link does not verify.
@@ -33,7 +44,7 @@ export function checkLink(
   checkWitnesses(decoded.value, before, before.quorums.strong);
   const copy = verifyStateProof(hasher, header.stateRoot, restrictedEpochKey(epoch + 1), proof);
   const value = copy.ok ? copy.value : provenValue(header, epochKey(epoch + 1), proof);
-  const next = value === undefined ? undefined : decodeNextEpoch(value);
+  const next = value === undefined ? undefined : recordOf(value);
   if (next?.from !== header.seq || next.config.epoch !== epoch + 1) {
     throw invalid(SUBJECT, "sequence", `epoch ${epoch} does not end with block ${header.seq}`);
   }
