@@ -34,7 +34,8 @@ export async function readProvenAccount(client: Client, id: string, options: Rea
     codes.map(async (code) => {
       const asset = await client.read(
         keyLookedUp((store) => assetOf(store, code)),
-        options.signal === undefined ? {} : { signal: options.signal },
+        // A lagging replica could otherwise prove a state in which the asset does not exist yet.
+        { atLeastSeq: proof.seq, ...(options.signal !== undefined && { signal: options.signal }) },
       );
       const { decimals } = asset.value as { decimals: number };
       const amount = (minor: string | undefined): string => formatMinor(BigInt(minor ?? "0"), decimals);

@@ -9,6 +9,7 @@ import {
   integerOption,
   Option,
   plural,
+  refusalOf,
   requireNewFile,
   saveStateReceipt,
   table,
@@ -18,6 +19,7 @@ import {
   type CommandContext,
   type Runner,
 } from "narses/cli";
+import type { LedgerClient } from "../../client/ledger-client.ts";
 import { readProvenAccount } from "../../client/proven-account.ts";
 import type { AccountAnswer } from "../../state-machine/questions.ts";
 import type { Opening } from "../../state-machine/operations.ts";
@@ -133,6 +135,18 @@ interface ShowFlags extends ClientFlags {
   readonly prove?: string;
 }
 
+/** Orders a read of the account, and returns its block. Every payment that was confirmed before is in it or earlier. */
+async function latestBlock(ledger: LedgerClient, id: string): Promise<number> {
+  try {
+    return (await ledger.ask({ type: "account", id })).seq;
+  } catch (error) {
+    const refusal = refusalOf(error);
+    // The absence of an account has a proof too.
+    if (refusal?.code === "ACCOUNT_UNKNOWN") return refusal.seq;
+    throw error;
+  }
+}
+
 async function show(
   context: CommandContext,
   args: readonly (string | undefined)[],
@@ -140,15 +154,16 @@ async function show(
 ): Promise<undefined> {
   const id = argument(args, 0);
   const { prove, consistency = prove === undefined ? "ordered" : "stale" } = flags;
-  if (prove !== undefined && consistency !== "stale")
-    throw usage("--prove works only with a stale read; pass --consistency stale, or omit --consistency", "prove");
+  if (prove !== undefined && consistency === "fast")
+    throw usage("a fast read has no proof; pass --consistency ordered, or omit --consistency", "prove");
   if (prove !== undefined) requireNewFile(prove);
   return withLedger(context, flags, async ({ ledger, client, cluster }) => {
-    if (consistency === "stale") {
-      const { account, proof } = await readProvenAccount(client, id, { signal: context.signal });
+    if (consistency === "stale" || prove !== undefined) {
+      const atLeastSeq = consistency === "ordered" ? await latestBlock(ledger, id) : 0;
+      const { account, proof } = await readProvenAccount(client, id, { atLeastSeq, signal: context.signal });
       if (prove !== undefined) saveStateReceipt(prove, proof, cluster);
       const age =
-        `as of block ${proof.seq} (${new Date(proof.timestampMs).toISOString()}), stale: ` +
+        `as of block ${proof.seq} (${new Date(proof.timestampMs).toISOString()}), ${consistency}: ` +
         `proven by a checkpoint of replicas ${proof.signers.join(", ")}`;
       const kept =
         prove === undefined ? "" : `\nproof saved in ${prove}; verify it with: narses-ledger verify state ${prove}`;
@@ -309,12 +324,13 @@ export function addAccount(account: Command, runner: Runner): void {
         "ordered and fast reads are linearizable; a stale read returns the state at a checkpoint, with a proof",
       ).choices(["ordered", "fast", "stale"]),
     )
-    .option("--prove <FILE>", "save the proof of a stale read in a new file");
+    .option("--prove <FILE>", "save a proof in a new file; with --consistency ordered, it includes the latest payment");
   runner.run(
     examples(addClusterOptions(showCommand, { signs: true }), [
       "narses-ledger account show alice",
       "narses-ledger account show alice --consistency fast",
       "narses-ledger account show alice --prove alice.proof",
+      "narses-ledger account show alice --consistency ordered --prove latest.proof",
     ]),
     show,
   );
