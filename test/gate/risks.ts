@@ -124,6 +124,20 @@ const PROTOCOLS: readonly Risk[] = [
     when: [...packages("pbft membership"), ...src("client", "verify/"), "test/papers/", "test/mutation/"],
     run: ["test/papers/", "test/docs/one-party"],
   },
+  {
+    name: "A check of the proof formats loses its vector.",
+    when: [
+      ...src("wire"),
+      ...src("crypto", "rule merkle state-"),
+      ...src("client", "verify/ epochs/bounds epochs/check-link"),
+      ...src("cli", "receipts/ commands/verify chain/source"),
+      ...src("admin", "archive/files"),
+      "apps/docs/examples/verify/",
+      "test/proof-formats/",
+      "test/mutation/",
+    ],
+    run: long("test/proof-formats/", "mutants"),
+  },
   { name: "The proof no longer fits the model.", when: [...src("simulator", "model/"), "test/proof/"], run: ["prove"] },
   {
     name: "Raft or Multi-Paxos loses a decision, or stalls.",

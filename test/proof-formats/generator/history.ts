@@ -1,0 +1,30 @@
+/** A cluster with three epochs. Epoch 0 ends with block 3, and epoch 1 with block 6. */
+import { block, genesis, type Block } from "./build-block.ts";
+import { link, recordPath } from "./build-state.ts";
+import { clusterOf, successorOf, withLinks, type Signers } from "./signers.ts";
+
+export const FOUNDERS: Signers = clusterOf("history", 1, 0);
+const middle = successorOf(FOUNDERS);
+const last = successorOf(middle);
+
+const blocks = [genesis(FOUNDERS)];
+const links: Buffer[] = [];
+for (const by of [FOUNDERS, FOUNDERS, FOUNDERS, middle, middle, middle, last]) {
+  const seq = blocks.length;
+  const path = seq % 3 === 0 ? recordPath(by, seq) : undefined;
+  const next = block(by, seq, (blocks.at(-1) as Block).header.hash, {
+    header: path === undefined ? {} : { stateRoot: path.root },
+  });
+  blocks.push(next);
+  if (path !== undefined) links.push(link(by, path, { header: next.header }));
+}
+
+export const BLOCKS: readonly Block[] = blocks;
+export const LINKS: readonly Buffer[] = links;
+export const blockAt = (seq: number): Block => blocks[seq] as Block;
+
+/** The signers of each epoch, for a verifier that knows all links. */
+const text = withLinks(FOUNDERS, ...links);
+export const EPOCH_0: Signers = { ...FOUNDERS, text };
+export const EPOCH_1: Signers = { ...middle, text };
+export const EPOCH_2: Signers = { ...last, text };
