@@ -46,7 +46,7 @@ const stateFile = editIn("cli/src/receipts/state-file");
 const verifyReceipt = editIn("cli/src/commands/verify-receipt");
 const verifyChain = editIn("cli/src/commands/verify-chain");
 
-const PARSE = "const parsed = «schema.safeParse(json)»";
+const PARSE = "return «schema.safeParse(json)»";
 const MATCHES = "isDeepStrictEqual(JSON.parse(toJson(said)), JSON.parse(toJson(proven)))";
 const IS_SIGNED = "!isSignedBy(membership.codec, membership.keyOf(replica), ";
 

@@ -106,6 +106,15 @@ export function shapeError(source: string, error: z.ZodError): NarsesError {
   return invalid(source, field === "" ? problem : `${field}: ${problem}`, field);
 }
 
+/** The schema follows `genesis` by recursion, so thousands of levels overflow the stack before any limit applies. */
+function parseShape(json: unknown, source: string): ReturnType<typeof schema.safeParse> {
+  try {
+    return schema.safeParse(json);
+  } catch (error) {
+    throw error instanceof RangeError ? invalid(source, "genesis: is nested too deeply", "genesis", error) : error;
+  }
+}
+
 /**
  * Validates the parsed JSON of a cluster file, and fills in the defaults of omitted fields. The cluster id is computed
  * from the result. Use {@link loadCluster} to read a file from disk.
@@ -121,7 +130,7 @@ export function shapeError(source: string, error: z.ZodError): NarsesError {
  * ```
  */
 export function parseCluster(json: unknown, source = "cluster file"): ClusterConfig {
-  const parsed = schema.safeParse(json);
+  const parsed = parseShape(json, source);
   if (!parsed.success) throw shapeError(source, parsed.error);
   const {
     data: { engine, reads, ...data },
