@@ -95,7 +95,7 @@ test("four parties found and administer a ledger, replace a party and restore a 
 
   for (const party of [...staying, "delta"]) {
     await as(party, "member new acme ", host("acme")).ends();
-    await as(party, "mv acme/manager.key").ends();
+    await as(party, "mv acme/manager.key", ["acme-manager", `${party}-manager`]).ends();
     await reader.shell(`cp ${party}/member.json ${party}.json`).ends();
   }
   // The page on administration names its accounts without a bank's prefix.
@@ -143,6 +143,8 @@ test("four parties found and administer a ledger, replace a party and restore a 
   for (const party of staying) await as(party, "recover sign").ends();
   await Promise.all(parties.map((party) => joinAndStart(party, "acme-2")));
   await reader.follow("1.00 EUR --dir acme-2").ends();
-  await reader.shell("npx narses-ledger account show DE23100000020000000001 --dir elm-2").ends(/31\.00/);
+  await reader
+    .shell("npx narses-ledger account show DE23100000020000000001 --dir elm-2 --key elm/admin.key")
+    .ends(/31\.00/);
   expect(reader.notRun).toEqual([]);
 });

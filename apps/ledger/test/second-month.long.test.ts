@@ -125,7 +125,7 @@ describe.runIf(hasPrograms("hledger"))("four banks that import at once", () => {
     }
     const receipts = await run(`verify receipt @d/day-${ROUNDS / 2}.receipts --dir @a`);
     expect(receipts).toMatchObject({ valid: true, payments: ROWS });
-    expect(await run(importOf("d", "day-0"), 3)).toMatchObject({ code: "FILE_EXISTS" });
+    expect(await run(importOf("d", "day-0"), 2)).toMatchObject({ code: "FILE_EXISTS" });
     expect(await as("a", "totals")).toMatchObject({ balanced: true, transfers: 4 * (1 + ACCOUNTS + ROUNDS * ROWS) });
 
     await prune();
