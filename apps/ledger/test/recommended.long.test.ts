@@ -77,10 +77,16 @@ test("four banks pay each order once, through a lost primary, a new key, pruning
   expect(lines.map(([, , , balance]) => balance)).toEqual(["100.00", "89.00", "77.00", "64.00"]);
   await as("c", "audit");
 
-  const gateway = await start("serve", "--port", "0", "--dir", site.path("b"));
+  const withoutTokens = await site.serve("--dir", site.path("c"), "--state", site.path("statements"));
+  expect(await (await fetch(`${withoutTokens}/api/v1/summary`)).text()).toMatch(/UNAVAILABLE.*--tokens/);
+  const token = "t".repeat(32);
+  const tokens = site.file("gateway.tokens", `reader ${token}\n`);
+  const gateway = await start("serve", "--port", "0", "--dir", site.path("b"), "--tokens", tokens);
   const [url] = /http:\/\/[^/\s]+/.exec(gateway.stdout) ?? [];
   await eventually(async () => {
-    const answer = await (await fetch(`${url}/api/v1/accounts/${accountOf("a")}`)).json();
+    const route = `${url}/api/v1/accounts/${accountOf("a")}`;
+    expect((await fetch(route)).status).toBe(401);
+    const answer = await (await fetch(route, { headers: { authorization: `Bearer ${token}` } })).json();
     expect(answer).toMatchObject({ result: { holdings: [{ balance: "202.00" }] } });
   });
 });

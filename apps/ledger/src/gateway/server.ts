@@ -77,6 +77,7 @@ export async function startGateway(connection: Connection, options: GatewayOptio
     rate: RATE,
     bodyBytesMax: BODY_BYTES_MAX,
     refusalStatus: REFUSED,
+    routesShareOwnKey: true,
     routes(guard) {
       const app = createApi(source, guard);
       addSite(app, site);

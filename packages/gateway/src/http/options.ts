@@ -103,6 +103,11 @@ export interface GatewayOptions {
   readonly status?: () => Promise<object>;
   /** Creates further routes. */
   readonly routes?: (guard: GatewayGuard) => GatewayRoutes;
+  /**
+   * If the cluster admits by party, the further routes refuse every request. With this option they serve the holders of
+   * `tokens` instead, who then see whatever those routes have read with the gateway's own key.
+   */
+  readonly routesShareOwnKey?: boolean;
 }
 
 /** The mirror from which a gateway answers. */

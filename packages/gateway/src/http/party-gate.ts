@@ -25,6 +25,13 @@ const keyNeeded = (): HttpError =>
 const mirrorNeeded = (): HttpError =>
   new HttpError(503, "UNAVAILABLE", "this cluster admits by party, which only `narses serve --mirror` can check");
 
+const tokensNeeded = (): HttpError =>
+  new HttpError(
+    503,
+    "UNAVAILABLE",
+    "this cluster admits by party, so start the gateway with --tokens, even on loopback",
+  );
+
 export class PartyGate {
   readonly #options: MirrorGatewayOptions;
   readonly #guard: Guard;
@@ -39,7 +46,9 @@ export class PartyGate {
   readonly forFurtherRoutes: GatewayGuard = {
     allow: (asked, role, cost) => {
       this.#guard.allow(asked, role, cost);
-      if (this.#isByParty) throw mirrorNeeded();
+      if (!this.#isByParty) return;
+      if (this.#options.routesShareOwnKey !== true) throw mirrorNeeded();
+      if (this.#options.tokens === undefined) throw tokensNeeded();
     },
   };
 
