@@ -14,7 +14,7 @@ test.each([
 test.each([
   ["4, with grants and a recovery", "names-1", 19, "87d83bb0e0c101b26a40619424b1fa655ea5413de68ab3a17836b071e28460dc"],
   ["5, with orders and IBANs", "strict-1", 453, "c7ab1311c23ac6e4c37e0762d2be1d57ebbd22dce16ba7508dd120b70d37a28a"],
-  ["6, with a manager", "managers-1", 444, "95f785b69d1c47b901b058a942cdf5725be69e5e096da1cd3ee652fb27b1897d"],
+  ["6, with a manager", "managers-1", 438, "64e491869e38a940eba920ca2556187dac1213a7bf98c5f6060d5c0b028b7a45"],
 ])("narses-ledger replays the blocks of rules %s", async (_, sample, seq, stateRoot) => {
   const report = await new Sample(sample).json("narses-ledger verify chain --dir ledger --data ledger/replica-0/data");
   expect(report).toMatchObject({ valid: true, head: { seq, stateRoot } });

@@ -28,6 +28,7 @@ function openDesk(standInsMax?: number) {
     assets: [{ code: "EUR", decimals: 2, issuer: publicKeyOf("DAMS") }],
   };
   const bench = new LedgerOnABench(genesis, createLedger(hasher));
+  bench.time = Date.now(); // The files were not created long after their payment.
   applied(bench.apply("DAMS", { type: "account.create", id: CUSTOMER }));
   const banks = BANKS.map((bank) => ({
     ledger: fakeLedgerClient(bench, bank.code),

@@ -58,6 +58,33 @@ describe.each([5, 6])("under rules %i", (rules) => {
     },
   );
 
+  test.each([
+    ["X Y", "X X Y", "PAID_BY_OTHER_RUN paid PAID_BY_OTHER_RUN"],
+    ["X X Y", "X Z Y", "PAID_BY_OTHER_RUN paid PAID_BY_OTHER_RUN"],
+    ["X X", "X X X", "PAID_BY_OTHER_RUN PAID_BY_OTHER_RUN paid"],
+  ])("equal rows with the ids %s are recognised in an export with %s", async (first, second, expected) => {
+    const bench = open(rules);
+    const file = (run: string, ids: string) =>
+      pain001(
+        "d:1",
+        ids.split(" ").map((id) => ({ id, to: "a:1", amount: "5.00" })),
+        dayOf(),
+        run,
+      );
+    await pay(bench, file("A", first));
+    // The second file equals the first in its amounts unless it has a further row.
+    const more = second.length === first.length ? `${second} W` : second;
+    expect((await outcomes(bench, file("B", more))).slice(0, 3).join(" ")).toBe(expected);
+  });
+
+  test("a second export does not pay a paid row again with a corrected amount", async () => {
+    const bench = open(rules);
+    await pay(bench, wages("A", "b:1"));
+    const corrected = wages("B", "b:1").replace("7.00", "7.50");
+    expect(await outcomes(bench, corrected)).toEqual(["PAID_BY_OTHER_RUN", "IDEMPOTENCY_CONFLICT"]);
+    expect(bench.balance("d:1", "EUR")).toBe("88.00");
+  });
+
   test("two exports that are imported at once pay their common row once", async () => {
     const bench = open(rules);
     await Promise.allSettled([pay(bench, wages("A", "b:1")), pay(bench, wages("B", "c:1"))]);
@@ -111,9 +138,7 @@ describe.each([5, 6])("under rules %i", (rules) => {
       for (const [i, file] of files.entries()) {
         const flags = i === 0 ? {} : { batchId: "t".repeat(48) };
         const rows = await pay(bench, file, flags);
-        expect(rows.map(({ id, status }) => [id.replaceAll("%20", " "), status])).toEqual(
-          ids.map((id) => [id, "paid"]),
-        );
+        expect(rows.map(({ id, status }) => [id, status])).toEqual(ids.map((id) => [id, "paid"]));
         expect(await outcomes(bench, file, flags)).toEqual(["replayed", "replayed"]);
       }
     },
@@ -158,6 +183,14 @@ test("a row without a date is paid again with a mark for 14 days, for any number
     expect(await run(day, amount), `day ${day}`).toEqual(expected);
   bench.advance(14 * DAY_MS);
   expect(await run(17, 2)).toEqual(plain);
+});
+
+test("the ledger itself finds an order under the other id of a credit transfer", () => {
+  const bench = open(6);
+  const order = { type: "transfer", from: "d:1", to: "a:1", asset: "EUR", amount: "1", unlessPaidSince: 0 };
+  applied(bench.apply("d", { ...order, idempotencyKey: "import-run:A:X" }));
+  const again = { ...order, idempotencyKey: "import-run:B:derived", otherKey: "import-run:B:X" };
+  expect(applied(bench.apply("d", again))).toMatchObject({ replayed: true, equal: { run: "A" } });
 });
 
 test("orders share records only up to a limit, and every one of them stays paid", () => {

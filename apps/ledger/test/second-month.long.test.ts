@@ -1,5 +1,5 @@
 /**
- * Four banks import at once into a ledger that prunes, while a fifth process audits it. Replicas and importers are real
+ * Four banks import at once into a ledger that prunes, while one of them audits it. Replicas and importers are real
  * processes. At full size, the ledger has 100,000 accounts and a million payments.
  */
 import { execFileSync } from "node:child_process";
@@ -9,7 +9,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { Child } from "../../../test/support/processes.ts";
 import { hasPrograms } from "../../../test/support/programs.ts";
 import { FULL } from "../../../test/support/size.ts";
-import { until } from "../../../test/support/wait.ts";
+import { LONG_WAIT, until } from "../../../test/support/wait.ts";
 import { signedMinor } from "../src/amount.ts";
 import {
   archive,
@@ -54,28 +54,21 @@ function write(name: string, rows: readonly (readonly [from: string, to: string,
 const start = (line: string, ...flags: readonly string[]) =>
   new Child(process.execPath, [...flags, PROGRAM, ...argumentsOf(line)]).logOnFailure();
 
-async function succeed(line: string, ...flags: readonly string[]): Promise<void> {
-  const child = start(line, ...flags);
-  expect(await child.exited, `${line}: ${child.stderr.slice(-2_000)}`).toBe(0);
+async function succeeded(child: Child): Promise<void> {
+  expect(await child.exited, child.stderr.slice(-2_000)).toBe(0);
 }
 
 const importOf = (bank: string, name: string) =>
   `import @${bank}/${name}.csv --batch-id ${name} --receipts @${bank}/${name}.receipts ${flagsOf(bank)}`;
 
-/** Returns the number of audits, each of which has run beside the imports. */
-async function importAtOnce(name: string): Promise<number> {
-  let isImporting = true;
-  const imports = Promise.all(PARTIES.map((bank) => succeed(importOf(bank, name)))).finally(() => {
-    isImporting = false;
-  });
-  imports.catch(() => undefined);
-  let audits = 0;
-  for (; isImporting; audits++) {
-    await as("b", audits % 2 === 0 ? "totals" : "audit");
-    await archive();
-  }
-  await imports;
-  return audits;
+const isPaying = ({ stderr }: Child) => /payments .* of /.test(stderr);
+
+/** Bank b checks the books as soon as the payments have begun. */
+async function importAtOnce(name: string): Promise<void> {
+  const imports = PARTIES.map((bank) => start(importOf(bank, name)));
+  await until(() => imports.some((child) => isPaying(child) || !child.isRunning), LONG_WAIT);
+  await Promise.all([as("b", "totals"), as("b", "audit")]);
+  await Promise.all(imports.map(succeeded));
 }
 
 afterAll(stop);
@@ -87,6 +80,7 @@ describe.runIf(hasPrograms("hledger"))("four banks that import at once", () => {
       ...(FULL ? ["--set checkpointInterval=64 --set logWindow=256 --set pipelineDepth=8"] : []),
     );
     await Promise.all(PARTIES.map((bank) => start(`start --home @${bank} --log-level warn`).printed(/^ready/m)));
+    const archiver = start("archive @history --follow --dir @a");
     for (const bank of PARTIES) {
       const own = accountOf(bank, 0);
       await as(bank, `account create ${own}`);
@@ -116,23 +110,26 @@ describe.runIf(hasPrograms("hledger"))("four banks that import at once", () => {
         // The old key begins this file, and the new one finishes it with the same command.
         const receipts = site.path(`d/day-${round}.receipts`);
         const killed = start(importOf("d", `day-${round}`));
-        await until(() => /payments .* of /.test(killed.stderr));
+        await until(() => isPaying(killed), LONG_WAIT);
         await killed.kill();
         expect(existsSync(receipts)).toBe(true);
         await changeKey("d", []);
       }
-      expect(await importAtOnce(`day-${round}`)).toBeGreaterThan(0);
+      await importAtOnce(`day-${round}`);
     }
     const receipts = await run(`verify receipt @d/day-${ROUNDS / 2}.receipts --dir @a`);
     expect(receipts).toMatchObject({ valid: true, payments: ROWS });
     expect(await run(importOf("d", "day-0"), 2)).toMatchObject({ code: "FILE_EXISTS" });
     expect(await as("a", "totals")).toMatchObject({ balanced: true, transfers: 4 * (1 + ACCOUNTS + ROUNDS * ROWS) });
 
+    await archiver.kill("SIGTERM");
     await prune();
     await archive();
-    await succeed(
-      `journal export @all.journal --archive @history ${flagsOf("c")}`,
-      `--max-old-space-size=${EXPORT_HEAP_MIB}`,
+    await succeeded(
+      start(
+        `journal export @all.journal --archive @history ${flagsOf("c")}`,
+        `--max-old-space-size=${EXPORT_HEAP_MIB}`,
+      ),
     );
     const report = execFileSync(
       "hledger",

@@ -111,13 +111,19 @@ export class YearOfFiles {
     });
   }
 
+  /** Returns the payments that other exports of the same XML file have made for this row's id. */
+  #paidElsewhere(file: File, row: Row): readonly (Row & { readonly file: File })[] {
+    const isSibling = (other: File) => other.isXml && other.from === file.from && other.date === file.date;
+    const all = file.isXml && !this.#paid.has(nameOf(file, row.id)) ? [...this.#paid.values()] : [];
+    return all.filter((other) => isSibling(other.file) && other.id === row.id);
+  }
+
   #expected(file: File, row: Row, pays: boolean): string {
     const paid = this.#paid.get(nameOf(file, row.id));
     if (paid !== undefined) return hasSameContent(paid, row) ? "replayed" : "IDEMPOTENCY_CONFLICT";
-    const isOfSameOrder = (other: Row & { readonly file: File }) =>
-      other.file.isXml && other.file.from === file.from && other.file.date === file.date && other.id === row.id;
-    const paidElsewhere = [...this.#paid.values()].some((other) => isOfSameOrder(other) && hasSameContent(other, row));
-    if (file.isXml && paidElsewhere) return "PAID_BY_OTHER_RUN";
+    const isPaidElsewhere = (one: Row) => this.#paidElsewhere(file, one).some((other) => hasSameContent(other, one));
+    if (isPaidElsewhere(row)) return "PAID_BY_OTHER_RUN";
+    if (this.#paidElsewhere(file, row).length > 0 && file.rows.some(isPaidElsewhere)) return "IDEMPOTENCY_CONFLICT";
     if (!pays) return "unpaid";
     if (row.cents > FUNDS) return "OVERDRAFT";
     this.#paid.set(nameOf(file, row.id), { ...row, file });

@@ -86,8 +86,8 @@ export function previewText(
     ...(paidBefore === 0
       ? []
       : [
-          `does not repeat ${plural(paidBefore, "payment")} that an earlier import made ` +
-            `(if the file is due once more, give it a new --batch-id${isStrict === true ? " and add --repeat" : ""})`,
+          `does not repeat ${plural(paidBefore, "payment")} that an earlier import made` +
+            (isStrict === true ? "" : " (if the file is due once more, give it a new --batch-id)"),
         ]),
   ];
 }

@@ -26,15 +26,8 @@ export function idFault(id: string, marks: "._:@-" | "._-" = "._:@-"): string | 
 /** Percent-encodes the characters that the ledger does not allow in an id. */
 export const escapedId = (id: string): string => id.replace(/[^!-$&-9;-~]/gu, encodeURIComponent);
 
-/** Reverses `escapedId` for the characters beyond ASCII, so that a customer recognises the id. */
-export const writtenId = (id: string): string =>
-  id.replace(/%[C-F][0-9A-F](?:%[89AB][0-9A-F]){1,3}/g, (escapes) => {
-    try {
-      return decodeURIComponent(escapes);
-    } catch {
-      return escapes; // The id itself has these characters.
-    }
-  });
+/** Reverses `escapedId`, so that a customer recognises the id. */
+export const writtenId = (id: string): string => decodeURIComponent(id);
 
 /** Stands in a letter of ASCII for each letter or digit of another script, so that the rules for ASCII ids apply. */
 export const asAscii = (id: string): string =>

@@ -58,7 +58,7 @@ const ADVICE = {
   RUN_CHANGED:
     "Such rows, and those that share an id, cannot change within a run. " +
     "Import the original with --report-only to see what is paid, " +
-    "and put only the unpaid or new rows into a new run",
+    "and put only the unpaid or new rows into a new run. Add --repeat if one of them equals a paid row",
 };
 
 export function refuseRun({ code, message }: NonNullable<RunAnswer["objection"]>): never {

@@ -34,7 +34,7 @@ export interface Findings {
   /** The rows that must not be submitted. */
   readonly refused: readonly RefusedPayment[];
   /** What a strict ledger adds to the plan. */
-  readonly planned?: Pick<ImportPlan, "announcements" | "marks" | "unlessPaidSince" | "createdMs">;
+  readonly planned?: Pick<ImportPlan, "announcements" | "marks" | "comparison" | "createdMs">;
   /** In a dry run, the due rows that equal a recent order of another run. */
   readonly equal?: ReadonlyMap<Payment, EqualOrder>;
 }

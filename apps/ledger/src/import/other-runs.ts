@@ -11,16 +11,19 @@ import { formatMinor } from "../amount.ts";
 import type { Connection } from "../cli/connection.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
+import { dateInMemo } from "../csv/memo.ts";
 import { requestedDateOf } from "../csv/requested-date.ts";
 import { payloadDigest } from "../state-machine/digest.ts";
 import { digestOfOrder, MARK_PREFIX, type EqualOrder } from "../state-machine/equal-orders.ts";
 import { RECENT_RUN_MS } from "../state-machine/limits.ts";
 import type { RunFile, Transfer } from "../state-machine/operations.ts";
-import { keyOfOrder } from "../state-machine/order-key.ts";
+import { keyOfOrder, type OrderName } from "../state-machine/order-key.ts";
+import { describeOrder } from "../state-machine/orders.ts";
 import { runContentKey } from "../state-machine/records.ts";
 import type { Search } from "./findings.ts";
+import type { RefusedPayment } from "./importer.ts";
 import { pipeline } from "./pipeline.ts";
-import { orderIdOf, transferOf } from "./plan.ts";
+import { orderIdOf, otherOrderIdOf, transferOf } from "./plan.ts";
 
 const QUESTIONS = { chunk: 250, chunksInFlight: 2 } as const;
 const NO_DIGEST = "0".repeat(24);
@@ -32,7 +35,45 @@ export const recentSince = ({ createdMs }: Pick<Search, "createdMs">): number =>
   createdMs === undefined ? 0 : Math.max(0, Math.min(createdMs, Date.now()) - RECENT_RUN_MS);
 
 const orderOf = (run: string, payment: Payment): Transfer =>
-  transferOf({ batchId: run, paid: new Map(), isStrict: true }, payment);
+  transferOf({ batchId: run, paid: new Map(), isStrict: true, comparison: { since: undefined } }, payment);
+
+const idsOf = (payment: Payment): readonly string[] => [orderIdOf(payment), otherOrderIdOf(payment) ?? []].flat();
+
+async function paidUnder(
+  ledger: LedgerClient,
+  { from: account }: Payment,
+  name: OrderName,
+  signal: AbortSignal,
+): Promise<EqualOrder | undefined> {
+  const { order } = (await ledger.ask({ type: "order", account, idempotencyKey: keyOfOrder(name) }, { signal })).result;
+  return order === null ? undefined : { ...order, ...name };
+}
+
+/**
+ * Finds the rows that one of `runs` has paid under the same id and for the same date, but with other content. Those runs
+ * have paid other rows of the file, so it is a second export, and such a row is a correction of a paid one.
+ */
+export async function correctedRows(
+  ledger: LedgerClient,
+  runs: readonly string[],
+  { payments, signal }: Search,
+): Promise<readonly RefusedPayment[]> {
+  const refused: RefusedPayment[] = [];
+  const look = async (payment: Payment): Promise<void> => {
+    const date = dateInMemo(payment.memo);
+    for (const run of date === undefined ? [] : runs) {
+      const order = await paidUnder(ledger, payment, { run, id: orderIdOf(payment) }, signal);
+      if (order === undefined || dateInMemo(order.memo) !== date) continue;
+      const message =
+        `run ${run} paid this id in block ${order.seq} as ${describeOrder(order)}, but now it is ${describeOrder(payment)}; ` +
+        "that payment stands, and nothing more was paid. Give the row a new id only if it is an additional payment";
+      refused.push({ payment, code: "IDEMPOTENCY_CONFLICT", message });
+      return;
+    }
+  };
+  await pipeline(payments, look, { ...QUESTIONS, signal });
+  return refused;
+}
 
 /** Asks a ledger with rules 6 for the latest equal order of each row. */
 export async function equalOrders(
@@ -49,9 +90,9 @@ export async function equalOrders(
   return found;
 }
 
-function markOf(run: string, payment: Payment, decimals: Search["decimals"]): RunFile {
+function markOf({ run, id }: OrderName, payment: Payment, decimals: Search["decimals"]): RunFile {
   const amount = formatMinor(payment.minor, decimals.get(payment.asset) ?? 0);
-  const content = digestOfOrder(orderIdOf(payment), { ...orderOf(run, payment), amount }, digestOf);
+  const content = digestOfOrder(id, { ...orderOf(run, payment), amount }, digestOf);
   return {
     account: payment.from,
     run: MARK_PREFIX + run,
@@ -95,23 +136,19 @@ export async function markedOrders(
   const equal = new Map<Payment, EqualOrder>();
   const marks: RunFile[] = [];
   const look = async (payment: Payment): Promise<void> => {
-    const mark = markOf(run, payment, decimals);
-    const other = await runOfMark(connection, mark, reading);
-    if (other !== undefined && other !== run) {
-      const idempotencyKey = keyOfOrder({ run: other, id: orderIdOf(payment) });
-      const question = { type: "order", account: payment.from, idempotencyKey } as const;
-      const { order } = (await connection.ledger.ask(question, { signal })).result;
+    let own: RunFile | undefined;
+    for (const id of idsOf(payment)) {
+      const mark = markOf({ run, id }, payment, decimals);
+      const other = await runOfMark(connection, mark, reading);
+      own ??= { ...mark, confirmed: other !== undefined };
+      if (other === undefined || other === run) continue;
+      const order = await paidUnder(connection.ledger, payment, { run: other, id }, signal);
+      if (order === undefined || order.time < since || digestOfOrder(id, order, digestOf) !== mark.content) continue;
       // The mark of a recent payment stays, because this run may fail to pay the row.
-      if (
-        order !== null &&
-        order.time >= since &&
-        digestOfOrder(orderIdOf(payment), order, digestOf) === mark.content
-      ) {
-        equal.set(payment, { ...order, run: other });
-        return;
-      }
+      equal.set(payment, order);
+      return;
     }
-    marks.push({ ...mark, confirmed: other !== undefined });
+    if (own !== undefined) marks.push(own);
   };
   const dated = payments.filter((payment) => requestedDateOf(payment) !== undefined);
   await pipeline(dated, look, { ...QUESTIONS, signal });

@@ -9,6 +9,7 @@
 import { hash } from "node:crypto";
 import type { Payment } from "../csv/formats.ts";
 import type { PaymentFile } from "../csv/payment-table.ts";
+import { isDerivedId } from "../csv/mapped-layout.ts";
 import { requestedDateOf } from "../csv/requested-date.ts";
 import { textOf } from "../csv/resaved.ts";
 import { ISSUANCE_PREFIX } from "../state-machine/accounts.ts";
@@ -16,6 +17,11 @@ import type { CreateAccount, Issue, Redeem, RunFile, Transfer } from "../state-m
 import { keyOfOrder } from "../state-machine/order-key.ts";
 import type { Overdraft } from "./overdrafts.ts";
 import type { PaidBefore } from "./recognition/journal.ts";
+
+interface Comparison {
+  /** The ledger does not pay a dated row if another run has paid it since this time. */
+  readonly since: number | undefined;
+}
 
 export interface ImportPlan {
   /** The name of the run. With {@link BY_CONTENT}, each payment's key is derived from its content. */
@@ -25,8 +31,8 @@ export interface ImportPlan {
   readonly announcements?: readonly RunFile[];
   /** Rules 5: the marks by which a later run finds the dated rows. */
   readonly marks?: readonly RunFile[];
-  /** Rules 6: the ledger does not pay a dated row if another run has paid it since this time. */
-  readonly unlessPaidSince?: number | undefined;
+  /** Set under rules 6, which compare each order with those of other runs. */
+  readonly comparison?: Comparison;
   /** When the file says that it was created, unless the user has named the run. */
   readonly createdMs?: number | undefined;
   /** Accounts to open. */
@@ -82,6 +88,25 @@ export function idempotencyKeyOf(
 /** A spreadsheet may turn the id 007 into 7. It never saves a credit transfer, whose id therefore stays as it is. */
 export const orderIdOf = ({ id, otherId }: Payment): string => keyedId(otherId === undefined ? textOf(id) : id);
 
+/**
+ * Returns the id that a credit transfer has in an export in which other rows do, or do not, repeat its id. Among equal
+ * rows with one id, only the first can be the row that had it alone.
+ */
+export const otherOrderIdOf = ({ id, otherId }: Payment): string | undefined =>
+  otherId === undefined || (isDerivedId(id) && !id.endsWith(".1")) ? undefined : keyedId(otherId);
+
+function comparisonOf(
+  run: string,
+  payment: Payment,
+  { since }: Comparison,
+): Pick<Transfer, "unlessPaidSince" | "otherKey"> {
+  const id = otherOrderIdOf(payment);
+  return {
+    ...(since !== undefined && requestedDateOf(payment) !== undefined && { unlessPaidSince: since }),
+    ...(id !== undefined && { otherKey: keyOfOrder({ run, id }) }),
+  };
+}
+
 /** Splits an idempotency key into batch and id. Returns undefined for a key that no import made. */
 export function partsOfKey(key: string): { readonly batch: string; readonly id: string } | undefined {
   const [, batch, id] = /^import(?:-run)?:([^:]+):([^:]+)$/.exec(key) ?? [];
@@ -104,8 +129,8 @@ export const transferOf = (
     paid,
     hasMemos = true,
     isStrict = false,
-    unlessPaidSince,
-  }: Pick<ImportPlan, "batchId" | "paid" | "hasMemos" | "isStrict" | "unlessPaidSince">,
+    comparison,
+  }: Pick<ImportPlan, "batchId" | "paid" | "hasMemos" | "isStrict" | "comparison">,
   payment: Payment,
 ): Transfer =>
   paid.get(payment)?.transfer ?? {
@@ -119,7 +144,7 @@ export const transferOf = (
     idempotencyKey: isStrict
       ? keyOfOrder({ run: batchId, id: orderIdOf(payment) })
       : idempotencyKeyOf(batchId, payment),
-    ...(unlessPaidSince !== undefined && requestedDateOf(payment) !== undefined && { unlessPaidSince }),
+    ...(comparison !== undefined && comparisonOf(batchId, payment, comparison)),
   };
 
 /** Plans an import. New accounts are listed in order of first appearance, and payers get the opening balance. */

@@ -27,8 +27,12 @@ function* remarksOn(payment: Payment, settled: Settled, plan: ImportPlan): Gener
   const run = settled.equal?.run ?? partsOfKey(earlier?.idempotencyKey ?? "")?.batch ?? plan.batchId;
   const hasOtherDate = earlier !== undefined && dateInMemo(earlier.memo) !== dateInMemo(payment.memo);
   // Before the ledger became strict, an import needed no name, and --repeat does not apply to its rows.
-  const isUnnamed = earlier?.idempotencyKey.startsWith("import:") === true && nameOf(run) === BY_CONTENT;
-  if (replayed && run !== plan.batchId && !isUnnamed)
+  if (earlier?.idempotencyKey.startsWith("import:") === true && nameOf(run) === BY_CONTENT)
+    yield {
+      code: "PAID_BY_OTHER_RUN",
+      message: `block ${seq} paid this order before the ledger became strict, so it was not paid again`,
+    };
+  else if (replayed && run !== plan.batchId)
     yield {
       code: "PAID_BY_OTHER_RUN",
       message: `run ${run} paid this order in block ${seq}, so it was not paid again; if it is due once more, add --repeat`,

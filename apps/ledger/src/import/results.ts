@@ -23,8 +23,8 @@ export type RowResult = ShownRow & Outcome;
 
 export function shownRow({ line, id, otherId, from, to, amount, asset, reference }: Payment): ShownRow {
   // The customer knows a credit transfer by its own id, even if the file repeats that id.
-  const own = otherId !== undefined && isDerivedId(id) ? otherId : id;
-  return { line, id: writtenId(own), from, to, amount, asset, reference };
+  const own = otherId === undefined ? id : writtenId(isDerivedId(id) ? otherId : id);
+  return { line, id: own, from, to, amount, asset, reference };
 }
 
 /** Without a run, nothing tells a paid row from the same row in next month's file. */

@@ -18,7 +18,7 @@ import type { RunAnswer } from "../state-machine/runs.ts";
 import { announcementsOf, refuseNewIds, refuseReusedName, refuseRun } from "./announce.ts";
 import { dueOf, type Findings, type Search } from "./findings.ts";
 import type { RefusedPayment } from "./importer.ts";
-import { equalOrders, markedOrders, recentSince } from "./other-runs.ts";
+import { correctedRows, equalOrders, markedOrders, recentSince } from "./other-runs.ts";
 import { pipeline } from "./pipeline.ts";
 import { BY_CONTENT, orderIdOf } from "./plan.ts";
 import { paidBeforeStrict } from "./recognition/before-strict.ts";
@@ -33,6 +33,10 @@ export interface StrictRun {
 }
 
 const QUESTIONS = { chunk: 250, chunksInFlight: 2 } as const;
+/** So many rows are compared with other runs in advance, to tell a second export from a new file. */
+const SAMPLE_MAX = 250;
+/** The other rows of a second export are looked up in at most this many earlier runs. */
+const EARLIER_EXPORTS_MAX = 8;
 const NO_ISSUANCE = "a file cannot create or destroy money in a strict ledger; use narses-ledger issue or redeem";
 
 /** Texts count as the same if only saving the file again has changed them. The ledger ignores the requested date. */
@@ -44,9 +48,9 @@ const isSame = (payment: Payment, order: Order, decimals: Search["decimals"]): b
   textOf(textInMemo(payment.memo)) === textOf(textInMemo(order.memo));
 
 /** Submitting this transfer again moves nothing, and returns a receipt. */
-function paidAs(payment: Payment, run: string, order: Order): PaidBefore {
+function paidAs(payment: Payment, order: EqualOrder): PaidBefore {
   const { seq, time: timeMs, to, asset, amount, reference, memo } = order;
-  const idempotencyKey = keyOfOrder({ run, id: orderIdOf(payment) });
+  const idempotencyKey = keyOfOrder(order);
   return {
     transfer: { type: "transfer", from: payment.from, to, asset, amount, reference, memo, idempotencyKey },
     seq,
@@ -66,7 +70,7 @@ async function paidOrders(
     const idempotencyKey = keyOfOrder({ run, id: orderIdOf(payment) });
     const { order } = (await ledger.ask({ type: "order", account: from, idempotencyKey }, { signal })).result;
     if (order === null) return;
-    if (isSame(payment, order, decimals)) paid.set(payment, paidAs(payment, run, order));
+    if (isSame(payment, order, decimals)) paid.set(payment, paidAs(payment, { ...order, run, id: orderIdOf(payment) }));
     else refused.push({ payment, code: "IDEMPOTENCY_CONFLICT", message: conflictText(order, payment) });
   };
   await pipeline(payments, look, { ...QUESTIONS, signal });
@@ -95,6 +99,13 @@ async function examineFile(
   return { announcements, answers };
 }
 
+/** Returns dated rows from all parts of the file. */
+function sampleOf(payments: readonly Payment[]): readonly Payment[] {
+  const dated = payments.filter((payment) => requestedDateOf(payment) !== undefined);
+  const step = Math.ceil(dated.length / SAMPLE_MAX);
+  return dated.filter((_, i) => i % step === 0);
+}
+
 /** Compares the due rows with the orders of other runs. A dated row that one of them has paid is not paid again unasked. */
 async function withOtherRuns(
   connection: Connection,
@@ -102,21 +113,30 @@ async function withOtherRuns(
   { run, rules }: StrictRun,
   { found, isNew }: { readonly found: Findings; readonly isNew: boolean },
 ): Promise<Findings> {
+  const { ledger } = connection;
   const { repeat, reportOnly, dryRun } = search;
   const due = { ...search, payments: dueOf(search.payments, found) };
   const since = recentSince(search);
-  // Rules 6 decide when they pay, so a real import needs no questions.
-  if (rules >= 6 && !dryRun && !reportOnly)
-    return { ...found, planned: { unlessPaidSince: repeat ? undefined : since } };
+  const comparison = { since: repeat ? undefined : since };
+  // Rules 6 decide when they pay, so a real import asks about every row only if the file seems to be a second export.
+  if (rules >= 6 && !dryRun && !reportOnly) {
+    const sample = await equalOrders(ledger, run, { ...due, payments: repeat ? [] : sampleOf(due.payments) });
+    if (sample.size === 0) return { ...found, planned: { comparison } };
+  }
   const marked = rules >= 6 ? undefined : await markedOrders(connection, run, due, isNew);
   const paid = new Map(found.paid);
   const equal = new Map<Payment, EqualOrder>();
-  for (const [payment, order] of marked?.equal ?? (await equalOrders(connection.ledger, run, due))) {
-    const standsForRow = !repeat && requestedDateOf(payment) !== undefined && order.time >= since;
-    if (standsForRow) paid.set(payment, paidAs(payment, order.run, order));
-    else if (marked === undefined && Date.now() - order.time < RECENT_RUN_MS) equal.set(payment, order);
+  const runs = new Set<string>();
+  for (const [payment, order] of marked?.equal ?? (await equalOrders(ledger, run, due))) {
+    if (!repeat && requestedDateOf(payment) !== undefined && order.time >= since) {
+      paid.set(payment, paidAs(payment, order));
+      runs.add(order.run);
+    } else if (marked === undefined && Date.now() - order.time < RECENT_RUN_MS) equal.set(payment, order);
   }
-  return { ...found, paid, equal, planned: { marks: marked?.marks ?? [] } };
+  const rest = { ...due, payments: due.payments.filter((payment) => !paid.has(payment)) };
+  const corrected = await correctedRows(ledger, [...runs].slice(0, EARLIER_EXPORTS_MAX), rest);
+  const planned = marked === undefined ? { comparison } : { marks: marked.marks };
+  return { paid, refused: [...found.refused, ...corrected], equal, planned };
 }
 
 /** @throws CommandError RUN_REPEATED or RUN_CHANGED, unless every row is settled. */

@@ -13,14 +13,14 @@ import { keyOfOrder, orderOfKey, type OrderName } from "./order-key.ts";
 import { hasContent, orderOf, type Layout, type Order, type OrderContent } from "./order-records.ts";
 import { runContentKey, type Moment } from "./records.ts";
 
-export interface EqualOrder extends Order {
-  readonly run: string;
-}
+export type EqualOrder = Order & OrderName;
 
 interface Wanted {
   readonly from: string;
   /** The key of an order. */
   readonly idempotencyKey: string;
+  /** A key with the id that the order would have in another export of its file. */
+  readonly otherKey?: string | undefined;
   readonly content: OrderContent;
 }
 
@@ -34,6 +34,9 @@ export function digestOfOrder(id: string, content: OrderContent, digestOf: Paylo
   const { to, asset, amount, reference = "", memo = "" } = content;
   return toHex(digestOf(["order", id, to, asset, amount, reference, memo])).slice(0, 24);
 }
+
+const later = (one: EqualOrder | undefined, other: EqualOrder | undefined): EqualOrder | undefined =>
+  one === undefined || (other !== undefined && other.time >= one.time) ? other : one;
 
 export class EqualOrders {
   readonly #store: AppReader;
@@ -56,12 +59,22 @@ export class EqualOrders {
   }
 
   latest(): EqualOrder | undefined {
+    const { otherKey, ...wanted } = this.#wanted;
+    const own = this.#underOwnId();
+    const id = orderOfKey(otherKey)?.id;
+    if (id === undefined) return own;
+    const idempotencyKey = keyOfOrder({ run: this.#name.run, id });
+    const other = new EqualOrders(this.#store, this.#layout, { ...wanted, idempotencyKey }, this.#digestOf);
+    return later(own, other.#underOwnId());
+  }
+
+  #underOwnId(): EqualOrder | undefined {
     const [firstRun, isShared = false] = this.#stem ?? [];
     const first = this.#paidBy(firstRun);
     if (!isShared && !this.#layout.hasOlderOrders) return first;
     const mark = this.#store.get(this.#keyOfMark()) as { readonly run: string } | undefined;
     const marked = this.#paidBy(mark?.run.slice(MARK_PREFIX.length));
-    return first === undefined || (marked !== undefined && marked.time >= first.time) ? marked : first;
+    return later(first, marked);
   }
 
   /** Makes the order findable, once it is paid. */
@@ -87,6 +100,6 @@ export class EqualOrders {
     if (run === undefined || run === this.#name.run) return undefined;
     const { from, content } = this.#wanted;
     const order = orderOf(this.#store, this.#layout, from, keyOfOrder({ run, id: this.#name.id }));
-    return order !== undefined && hasContent(order, content) ? { ...order, run } : undefined;
+    return order !== undefined && hasContent(order, content) ? { ...order, run, id: this.#name.id } : undefined;
   }
 }

@@ -34,6 +34,8 @@ export interface Transfer {
    * milliseconds, the result is that of the earlier payment, and no money moves.
    */
   readonly unlessPaidSince?: number | undefined;
+  /** Rules 6: a further key under which another run may have paid this order. Only the id in it counts. */
+  readonly otherKey?: string | undefined;
 }
 /** The asset's issuer creates money on an account. */
 export interface Issue {

@@ -37,13 +37,13 @@ export function setStrict(caller: Caller, { store, seq, time }: ApplyContext): S
   return { replayed: false };
 }
 
-function describe({ amount, asset, to, reference = "", memo = "" }: OrderContent): string {
+export function describeOrder({ amount, asset, to, reference = "", memo = "" }: OrderContent): string {
   const texts = [reference, memo].filter((text) => text !== "").map((text) => JSON.stringify(text));
   return [`${amount} ${asset} to ${to}`, ...texts].join(", ");
 }
 
 export const conflictText = (paid: Order, wanted: OrderContent): string =>
-  `block ${paid.seq} paid this id of this run as ${describe(paid)}, but now it is ${describe(wanted)}; ` +
+  `block ${paid.seq} paid this id of this run as ${describeOrder(paid)}, but now it is ${describeOrder(wanted)}; ` +
   "that payment stands, and nothing more was paid. Give the row a new id only if it is an additional payment";
 
 function payOrder(
@@ -53,7 +53,7 @@ function payOrder(
   layout: Layout,
   digestOf: PayloadDigest,
 ): Posted {
-  const { from, to, reference, memo, idempotencyKey, unlessPaidSince = Infinity } = op;
+  const { from, to, reference, memo, idempotencyKey, otherKey, unlessPaidSince = Infinity } = op;
   const asset = requireAsset(store, op.asset);
   const minor = requireAmount(op.amount, asset, { field: "amount" });
   const amount = formatMinor(minor, asset.decimals);
@@ -65,7 +65,7 @@ function payOrder(
     return { replayed: true, seq: paid.seq, time: paid.time, balance: paid.balance };
   }
   const others = layout.hasGroups
-    ? new EqualOrders(store, layout, { from, idempotencyKey, content: wanted }, digestOf)
+    ? new EqualOrders(store, layout, { from, idempotencyKey, otherKey, content: wanted }, digestOf)
     : undefined;
   const earlier = others?.latest();
   const equal = earlier && { run: earlier.run, seq: earlier.seq };
@@ -92,9 +92,9 @@ export function applyPayment(
   const strict = hasFifthRules(context) && key.startsWith("import") ? strictOf(context.store) : undefined;
   if (strict !== undefined && op.type === "transfer" && isOrderKey(key))
     return payOrder(op, caller, context, layoutOf(context, strict), digestOf);
-  if (op.type === "transfer" && op.unlessPaidSince !== undefined)
-    refuse("OPERATION_INVALID", "unlessPaidSince is only for the orders of a strict ledger", {
-      field: "unlessPaidSince",
+  if (op.type === "transfer" && (op.unlessPaidSince ?? op.otherKey) !== undefined)
+    refuse("OPERATION_INVALID", "unlessPaidSince and otherKey are only for the orders of a strict ledger", {
+      field: "idempotencyKey",
     });
   const posted = applyPosting(op, caller, context, digestOf);
   if (strict === undefined || posted.replayed || !key.startsWith("import:")) return posted;

@@ -280,6 +280,7 @@ function equalOrder(
     reference,
     memo,
     idempotencyKey,
+    otherKey,
   }: Extract<LedgerQuestion, { type: "equal-order" }>,
   layout: Layout,
   digestOf: PayloadDigest,
@@ -288,7 +289,7 @@ function equalOrder(
   const asset = requireAsset(store, code);
   const amount = formatMinor(requireAmount(text, asset, { field: "amount" }), asset.decimals);
   const content = { to, asset: code, amount, reference, memo };
-  return new EqualOrders(store, layout, { from, idempotencyKey, content }, digestOf).latest();
+  return new EqualOrders(store, layout, { from, idempotencyKey, otherKey, content }, digestOf).latest();
 }
 
 export function answer(

@@ -222,7 +222,7 @@ const SIXTH_DECISIONS = {
   ...FIFTH_DECISIONS,
   "grants.set": z.strictObject({ type: z.literal("grants.set"), parties, replaces: revision.optional() }),
 };
-const order = { from: accountId, to: accountId, ...posting, ...texts };
+const order = { from: accountId, to: accountId, ...posting, ...texts, otherKey: idempotencyKey.optional() };
 const consent = z.strictObject({ publicKey, signature }, { error: "must be a new key: publicKey, signature" });
 const SIXTH_OPERATIONS: Schemas<LedgerOperation> = {
   ...FIFTH_OPERATIONS,

@@ -15,7 +15,6 @@ import {
   type Runner,
 } from "narses/cli";
 import { signingKeyFromSeed, toHex, type SigningKey } from "narses/client";
-import type { LedgerClient } from "../../client/ledger-client.ts";
 import { publicKey as publicKeySchema } from "../../state-machine/fields.ts";
 import { consentText } from "../../state-machine/managers.ts";
 import { requireSixthRules, withLedger, type Connection } from "../connection.ts";
@@ -59,15 +58,17 @@ async function managedParty({ ledger, publicKey }: Connection): Promise<string> 
 }
 
 /** Returns what a removed key can still do, because a manager cannot take it away. */
-async function remainingPowers(ledger: LedgerClient, publicKey: string): Promise<readonly string[]> {
+async function remainingPowers({ ledger, epochs }: Connection, publicKey: string): Promise<readonly string[]> {
   const roles = (await ledger.ask({ type: "member", publicKey })).result.member?.roles ?? [];
   if (roles.length === 0) return [];
   const { assets } = (await ledger.ask({ type: "assets" })).result;
+  const isLockedOut = !roles.includes("admin") && epochs.current.cluster.parameters.admitsByParty === true;
+  const how = isLockedOut ? ", but is no longer admitted. The admins replace it after 7 days" : ". It hands that on";
   return [
     ...(roles.includes("admin") ? ["is still an admin. The admins replace it with: narses-ledger admins set"] : []),
     ...assets
       .filter(({ issuer }) => issuer === publicKey)
-      .map(({ code }) => `still issues ${code}. Hand that on with: narses-ledger asset issuer ${code} PUBLIC_KEY`),
+      .map(({ code }) => `is still the issuer of ${code}${how} with: narses-ledger asset issuer ${code} PUBLIC_KEY`),
   ];
 }
 
@@ -86,7 +87,7 @@ async function change(context: CommandContext, _args: Args, flags: ChangeFlags):
       signature: toHex(key.sign(consentText(clusterIdOf(cluster), { party, manager }))),
     };
     const { result, seq } = await ledger.submit({ type: "keys.change", add, remove });
-    const warnings = (remove === undefined ? [] : await remainingPowers(ledger, remove)).map(
+    const warnings = (remove === undefined ? [] : await remainingPowers(connection, remove)).map(
       (power) => `the removed key ${power}`,
     );
     const { clients, clientKeys } = epochs.current.cluster;

@@ -12,7 +12,7 @@ import type { Moment } from "../../state-machine/records.ts";
 import type { Findings, Search } from "../findings.ts";
 import type { RefusedPayment } from "../importer.ts";
 import { recentSince } from "../other-runs.ts";
-import { BY_CONTENT, orderIdOf, partsOfKey } from "../plan.ts";
+import { BY_CONTENT, orderIdOf, otherOrderIdOf, partsOfKey } from "../plan.ts";
 import { earlierById, minorOf } from "./by-id.ts";
 import { paidByFormerRelease } from "./former-batch.ts";
 import { JOURNAL_BLOCKS_MAX, readJournal, type Journal, type PaidBefore } from "./journal.ts";
@@ -64,8 +64,10 @@ function underOtherNames(payments: readonly Payment[], { asked }: Journal, searc
   }
   const uses = new Map<Payment, Use>();
   for (const payment of payments) {
-    const use = requestedDateOf(payment) && recent.get(describe(orderIdOf(payment), payment.minor, payment));
-    if (use) uses.set(payment, use);
+    if (requestedDateOf(payment) === undefined) continue;
+    const ids = [orderIdOf(payment), otherOrderIdOf(payment) ?? []].flat();
+    const [use] = ids.flatMap((id) => recent.get(describe(id, payment.minor, payment)) ?? []);
+    if (use !== undefined) uses.set(payment, use);
   }
   return uses;
 }
