@@ -1,6 +1,6 @@
 /** Installs the tarball, checks its contents, and runs the README's counter. Every gate runs this file. */
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
@@ -29,6 +29,11 @@ test("the package contains every page and picture of the manual", () => {
   expect(files).toContain("apps/docs/runbooks/index.md");
   files.push(...[...API_PAGES, "api/narses/clients"].map((page) => `apps/docs/reference/${page}.md`));
   expect(files.filter((file) => !existsSync(project.path(`node_modules/narses/${file}`)))).toEqual([]);
+});
+
+test("the package contains the reference verifier and its test vectors", () => {
+  const files = readdirSync(project.path("node_modules/narses/apps/docs/examples/verify"));
+  expect(files.sort()).toEqual(["narses_verify.py", "requirements.txt", "submit.py", "vectors.json"]);
 });
 
 test("a counter runs in four replicas, its receipt verifies, and the process ends by itself", () =>
