@@ -136,7 +136,16 @@ const PROTOCOLS: readonly Risk[] = [
       "test/proof-formats/",
       "test/mutation/",
     ],
-    run: long("test/proof-formats/", "mutants"),
+    run: long("test/proof-formats/", "mutants agreement"),
+  },
+  {
+    name: "The reference verifier is wrong, or no longer reads what Narses writes.",
+    when: [
+      ...inside("apps/docs/", "examples/verify/ reference/proof-formats"),
+      ...src("core", "config/"),
+      ...inside("test/", "proof-formats/python/ stored/clusters-0"),
+    ],
+    run: ["test/proof-formats/reference-", ...long("test/proof-formats/", "agreement")],
   },
   { name: "The proof no longer fits the model.", when: [...src("simulator", "model/"), "test/proof/"], run: ["prove"] },
   {
@@ -449,6 +458,11 @@ const PAGES: readonly Risk[] = [
     name: "The program that applies a plan fails.",
     when: ["apps/docs/examples/admin/"],
     run: ["test/docs/from-a-program"],
+  },
+  {
+    name: "A program in another language cannot verify its gateway's answers.",
+    when: [...inside("apps/docs/", "build/proofs examples/verify/"), ...src("gateway", "http/")],
+    run: ["test/docs/verify-in-python"],
   },
   { name: "The examples of the message log fail.", when: ["apps/docs/examples/log/"], run: e2e("message-log") },
   {

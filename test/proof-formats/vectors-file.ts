@@ -51,7 +51,7 @@ function unpacked(bytes: Bytes): Uint8Array {
 const BYTE_FIELDS = ["bytes", "publicKey", "message", "signature", "receiptFile"];
 
 /** Returns a copy of an input, in which all bytes and the cluster are converted. */
-function converted<From>(
+export function converted<From>(
   input: object,
   ofBytes: (bytes: From) => unknown,
   ofCluster: (cluster: string) => unknown,

@@ -1245,7 +1245,7 @@ def read_block(cluster: Cluster, data: bytes) -> Block:
     header = read_header(reader)
     flag = reader.u8()
     check("B1", flag in (0, 1), "the byte before the certificate is neither 0 nor 1")
-    if flag:
+    if flag == 1:
         verify_certificate(reader, cluster, epoch, header)
     result_lists = [read_result_list(reader) for _ in range(reader.u16())]
     longest = max((len(each.results) for each in result_lists), default=0)
@@ -1255,7 +1255,7 @@ def read_block(cluster: Cluster, data: bytes) -> Block:
     if epoch.start:
         check("E2", header.seq > epoch.start.seq, "the block comes before the epoch that signed it")
     check_epoch_bounds(cluster, epoch, header)
-    return Block(epoch, header, bool(flag), result_lists, batch_time, bundles)
+    return Block(epoch, header, flag == 1, result_lists, batch_time, bundles)
 
 
 def read_batch(reader: Reader, cluster: Cluster, epoch: Epoch, header: Header) -> tuple[int, list[Bundle]]:
@@ -1367,8 +1367,8 @@ def load_segment(directory: Path, first: int) -> Segment:
         data = read_up_to(directory / name, SEGMENT_BYTES_MAX + 1)
         check("A2", 27 <= len(data) <= SEGMENT_BYTES_MAX, "the segment does not have 27 to 37,748,729 bytes")
         reader = Reader(data, "segment", "A5")
-        text, format_number, start = reader.take(15), reader.u8(), reader.unsigned(6)
-        check("A3", reader.u32() == zlib.crc32(data[:22]), "the first checksum is wrong")
+        text, format_number, start, checksum = reader.take(15), reader.u8(), reader.unsigned(6), reader.u32()
+        check("A3", checksum == zlib.crc32(data[:22]), "the first checksum is wrong")
         check("A4", text == b"NARSES ARCHIVE\n", "the file is not a segment of an archive")
         check("A4", format_number == 1, f"the segment has the unknown format {format_number}")
         blocks: dict[int, bytes] = {}
