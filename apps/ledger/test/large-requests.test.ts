@@ -2,7 +2,7 @@
 import { NarsesError } from "narses/client";
 import { expect, test } from "vitest";
 import * as z from "zod";
-import { inParts } from "../src/client/pages.ts";
+import { eachPage, inParts } from "../src/client/pages.ts";
 import { listOf } from "../src/state-machine/fields.ts";
 
 test.each([0, 3, 4, 500, 1_000])(
@@ -25,4 +25,15 @@ test("a page that exceeds the budget of work is read in parts that cover each ac
   expect((await inParts(ask, { offset: 10, limit: 7 })).flatMap(({ answer }) => answer)).toEqual([
     10, 11, 12, 13, 14, 15, 16,
   ]);
+});
+
+test("a long list is read a few pages at a time, so that no page waits behind all the others", async () => {
+  let [waiting, most] = [0, 0];
+  const offsets = await eachPage(195, 10, async ({ offset }) => {
+    most = Math.max(most, ++waiting);
+    await Promise.resolve();
+    waiting--;
+    return offset;
+  });
+  expect([offsets, most]).toEqual([Array.from({ length: 20 }, (_, i) => 10 * i), 8]);
 });

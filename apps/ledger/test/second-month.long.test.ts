@@ -32,8 +32,8 @@ import { iban } from "./pain001-file.ts";
 const PROGRAM = fileURLToPath(new URL("../bin/narses-ledger.js", import.meta.url));
 /** Both figures are per bank. A sum over more than 1,024 accounts needs several questions. */
 const ACCOUNTS = FULL ? 25_000 : 600;
-const ROWS = FULL ? 56_250 : 1_500;
-const ROUNDS = FULL ? 4 : 2;
+const ROWS = FULL ? 112_500 : 1_500;
+const ROUNDS = 2;
 /** The export of the journal must fit into a heap that could not hold the payments. */
 const EXPORT_HEAP_MIB = 200;
 

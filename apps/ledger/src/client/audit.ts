@@ -4,7 +4,7 @@ import type { AuditAnswer, Broken } from "../state-machine/invariants.ts";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import type { ReservationAnswer } from "../state-machine/questions.ts";
 import type { LedgerClient } from "./ledger-client.ts";
-import { allPages, type ReadPages } from "./pages.ts";
+import { allPages, eachPage, type ReadPages } from "./pages.ts";
 
 export interface Audit {
   readonly accounts: number;
@@ -18,10 +18,8 @@ type PaidMeanwhile = (read: ReadPages) => Promise<ReadonlyMap<string, bigint>>;
 
 async function allReservations(ledger: LedgerClient): Promise<readonly ReservationAnswer[]> {
   const { total } = (await ledger.ask({ type: "reservations", offset: 0, limit: 1 })).result;
-  const pages = Array.from({ length: Math.ceil(total / LIST_MAX) }, (_, i) =>
-    ledger.ask({ type: "reservations", offset: i * LIST_MAX, limit: LIST_MAX }),
-  );
-  return (await Promise.all(pages)).flatMap(({ result }) => result.reservations);
+  const pages = await eachPage(total, LIST_MAX, (page) => ledger.ask({ type: "reservations", ...page }));
+  return pages.flatMap(({ result }) => result.reservations);
 }
 
 /**

@@ -2,6 +2,9 @@
 import { NarsesError } from "narses/client";
 import { SUM_MAX } from "../state-machine/limits.ts";
 
+/** A question's timeout includes its wait behind the others, which is long while the cluster is busy. */
+const PAGES_IN_FLIGHT = 8;
+
 interface Page {
   readonly offset: number;
   readonly limit: number;
@@ -36,12 +39,26 @@ export async function inParts<Question extends Page, Answer>(
   }
 }
 
-/** The questions are sent in one turn of the event loop, so they span as few blocks as their work allows. */
+/** Returns the answer for each page of a list with `total` entries. */
+export async function eachPage<T>(
+  total: number,
+  size: number,
+  read: (page: Page) => Promise<T>,
+): Promise<readonly T[]> {
+  const answers: T[] = [];
+  for (let first = 0; first < total; first += PAGES_IN_FLIGHT * size) {
+    const length = Math.min(PAGES_IN_FLIGHT, Math.ceil((total - first) / size));
+    answers.push(
+      ...(await Promise.all(Array.from({ length }, (_, i) => read({ offset: first + i * size, limit: size })))),
+    );
+  }
+  return answers;
+}
+
 export async function allPages<Fields extends object, Answer>(
   ask: Ask<Fields & Page, Answer>,
   fields: Fields,
   accounts: number,
 ): Promise<readonly ReadPage<Answer>[]> {
-  const offsets = Array.from({ length: Math.max(1, Math.ceil(accounts / SUM_MAX)) }, (_, i) => i * SUM_MAX);
-  return (await Promise.all(offsets.map((offset) => inParts(ask, { ...fields, offset, limit: SUM_MAX })))).flat();
+  return (await eachPage(Math.max(1, accounts), SUM_MAX, (page) => inParts(ask, { ...fields, ...page }))).flat();
 }
