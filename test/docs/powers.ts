@@ -116,8 +116,27 @@ export const DENIALS: readonly Claim[] = [
   ),
 
   denial(
+    "Claim or remove another party's key",
+    [`${LEDGER}/managers`, "record?.party !== party", "record === undefined"],
+    "apps/ledger/test/managers",
+    "no party takes or disputes the accounts of another",
+  ),
+  denial(
+    "Change an admin or an issuer",
+    [`${LEDGER}/caller`, "asset.issuer !== caller.publicKey", "caller.standing?.isManaged !== true"],
+    "apps/ledger/test/managers",
+    "a manager pays nothing and decides nothing",
+  ),
+  denial(
+    "Survive its replacement by the admins",
+    [`${LEDGER}/managers`, "managerOf(store, party) !== manager", "false"],
+    "apps/ledger/test/managers",
+    "a new manager ends all keys",
+  ),
+
+  denial(
     "Move another owner's money",
-    [`${LEDGER}/caller`, "account.owner !== caller.publicKey", "false"],
+    [`${LEDGER}/caller`, "!actsFor(store, caller, account.owner)", "false"],
     "apps/ledger/test/one-party",
     "one party gains nothing with all its keys and any time, after nothing else",
   ),

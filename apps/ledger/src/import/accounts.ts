@@ -8,7 +8,7 @@ import { ISSUANCE_PREFIX } from "../state-machine/accounts.ts";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import type { CreateAccount } from "../state-machine/operations.ts";
 import type { AccountAnswer } from "../state-machine/questions.ts";
-import type { RefusedPayment } from "./importer.ts";
+import type { RefusedPayment } from "./findings.ts";
 import { pipeline } from "./pipeline.ts";
 import { folded, isReformatted, SimilarIds, typosInFile } from "./similar.ts";
 

@@ -3,7 +3,8 @@ import { formatMinor, parseAmount, signedMinor } from "../amount.ts";
 import type { Payment } from "../csv/formats.ts";
 import { ISSUANCE_PREFIX } from "../state-machine/accounts.ts";
 import type { AccountAnswer } from "../state-machine/questions.ts";
-import { ROUNDS_MAX, type RefusedPayment } from "./importer.ts";
+import type { RefusedPayment } from "./findings.ts";
+import { ROUNDS_MAX } from "./importer.ts";
 import type { ImportPlan } from "./plan.ts";
 
 /** Returns what each account may spend once the plan has opened its accounts and raised their limits. */

@@ -6,10 +6,11 @@
  * final once a round of retries makes no progress.
  */
 import type { Receipt } from "narses";
-import { refusalOf, type Refusal } from "narses/cli";
+import { refusalOf } from "narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
 import { announce } from "./announce.ts";
+import type { RefusedPayment } from "./findings.ts";
 import { setMarks } from "./other-runs.ts";
 import { allowOverdrafts } from "./overdrafts.ts";
 import { operationOf, transferOf, type ImportPlan } from "./plan.ts";
@@ -21,10 +22,6 @@ export interface ImportProgress {
   readonly done: number;
   readonly total: number;
   readonly elapsedMs: number;
-}
-
-export interface RefusedPayment extends Pick<Refusal, "code" | "message"> {
-  readonly payment: Payment;
 }
 
 export interface ImportReport {

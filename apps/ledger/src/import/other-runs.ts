@@ -20,8 +20,7 @@ import type { RunFile, Transfer } from "../state-machine/operations.ts";
 import { keyOfOrder, type OrderName } from "../state-machine/order-key.ts";
 import { describeOrder } from "../state-machine/orders.ts";
 import { runContentKey } from "../state-machine/records.ts";
-import type { Search } from "./findings.ts";
-import type { RefusedPayment } from "./importer.ts";
+import type { Search, RefusedPayment } from "./findings.ts";
 import { pipeline } from "./pipeline.ts";
 import { orderIdOf, otherOrderIdOf, transferOf } from "./plan.ts";
 

@@ -3,7 +3,7 @@ import type { Payment } from "../csv/formats.ts";
 import { writtenId } from "../csv/id-fault.ts";
 import { isDerivedId } from "../csv/mapped-layout.ts";
 import { csvText } from "../csv/write.ts";
-import type { RefusedPayment } from "./importer.ts";
+import type { RefusedPayment } from "./findings.ts";
 import { BY_CONTENT } from "./plan.ts";
 import type { Prepared } from "./prepare.ts";
 import { remarkOn, type Settled } from "./remarks.ts";
