@@ -105,6 +105,7 @@ const EDITS: Readonly<Record<string, readonly ChosenMutant[]>> = {
   "C5-threshold": [config("c.admins !== undefined")],
   "C5-hash": [config("c.appVersion === undefined")],
   "C6-out": [editIn("core/src/config/parameters")('range("parameters.sessionsMax", p.sessionsMax, 1, 65_536)')],
+  "C6-deeper": [editIn("core/src/config/parameters")("Math.floor(p.logWindow / 2)", "p.logWindow")],
   "C6-critical": [compatibility("&& «SKIPPABLE_NAME.test(name)» && isPlain", "true")],
   "C6-other-case": [compatibility("!resemblesKnown(name)", "true")],
   "C7-lone": [canonical("!isWellFormed(value)")],

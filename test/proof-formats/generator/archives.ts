@@ -62,6 +62,7 @@ export function archiveVectors(): readonly Vector[] {
     refused("A4-format", only(segmentBytes(0, 0, two, undefined, 2))),
     refused("A5-checksum", only(segmentBytes(0, 1, two))),
     refused("A6-missing-number", archive({ ...segment(0, 0, 2), [nameOf(3)]: segmentBytes(0, 3, [blockAt(2)]) })),
+    refused("A6-empty-span", archive(segment(1_000, 1, 2)), "There is no block to verify."),
     refused("A7-other-start", archive({ [nameOf(1)]: segmentBytes(1, 1, [blockAt(2)]) })),
     refused("A8-other-cluster", archive({ ...segment(0, 0, 2), "cluster.json": cat(SOLO.text) })),
     refused("A9-other-history", archive({ ...segment(0, 0, 2), "cluster.json": cat(fork) }, EPOCH_0.text)),

@@ -87,9 +87,15 @@ function configurationVectors(): readonly Vector[] {
     refused("C5-threshold", solo({ admins: { threshold: 2, keys: [publicKeyOf("admin")] } })),
     refused("C5-hash-without-version", solo({ appHash: hex(H()) })),
     refused("C6-out-of-bounds", solo({ parameters: { sessionsMax: 0 } })),
+    refused("C6-deeper-than-the-window", solo({ parameters: { pipelineDepth: 129 } })),
     refused("C6-critical", solo({ parameters: { criticalKnob: true } })),
     refused("C6-other-case", solo({ parameters: { logwindow: 256 } })),
     refused("C7-lone-surrogate", solo({ genesis: "\ud800" })),
+    refused(
+      "C7-infinite-number",
+      file(JSON.stringify({ ...SOLO.fields, genesis: 77 }).replace('"genesis":77', '"genesis":1e999')),
+      "An infinity is no JSON value, so C1 may refuse it too.",
+    ),
     refused("C7-too-deep", solo({ genesis: nested(65) })),
   ];
 }

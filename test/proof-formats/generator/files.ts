@@ -41,6 +41,7 @@ function documentVectors(): readonly Vector[] {
     refused("J2-too-deep", file(document({ note: nested(64) }))),
     refused("J3-infinite-number", file(document({ note: 77 }).replace('"note":77', '"note":1e999'))),
     refused("F2-empty", file("\n")),
+    refused("F2-array", file("[]"), "An array has no receipt either."),
     refused("F3-type", file(document({ type: "narses-state-receipt" }))),
     refused("F3-version", file(document({ version: true }))),
     refused("F4-line-break", file(document({ receipt: `${base64}\n` }))),
@@ -103,6 +104,7 @@ function answerVectors(): readonly Vector[] {
     refused("F9-other-result", answer({ result: { ...said, total: 13 } })),
     refused("F9-no-result", answer({ result: undefined })),
     refused("F9-posing-as-receipt-file", answer({ type: "narses-receipt", version: 1, result: 0 })),
+    refused("F9-code-beside-result", answer({ code: "REFUSED" })),
     refused("F9-other-code", refusal("OTHER")),
     refused("F9-result-beside-refusal", refusal("TOO_LARGE", { result: null })),
   ];

@@ -25,6 +25,7 @@ export const valueVectors = (): readonly Vector[] => [
   accepted("value-largest", zeros("c6", (4 << 20) - 5)),
   accepted("value-most-elements", zeros("dd", 262_144)),
   refused("G1-value-announces-billions", value("dd ffffffff"), "The elements cannot be read."),
+  refused("G2-second-value", value("01 01"), "A MessagePack library may refuse further bytes by itself."),
   refused("M1-too-large", zeros("c6", (4 << 20) - 4)),
   refused("M2-timestamp", value("d6ff 00000001")),
   refused("M3-too-high", value("cf 0020000000000000")),

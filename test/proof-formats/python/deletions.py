@@ -1,7 +1,6 @@
 """Delete each check of the reference verifier in turn, and print what the test vectors notice.
 
-The arguments are further invalid inputs, in the form that `verdicts.py` reads. A check is one call of `check`. The
-output is a JSON array with the effect of each deletion:
+A check is one call of `check`. The output is a JSON array with the effect of each deletion:
 
 - "accepted": without the check, the verifier accepts an invalid vector.
 - "refused otherwise": it accepts none, but a vector gets another label or ends in an exception.
@@ -41,8 +40,7 @@ def refused_inputs() -> list[dict[str, Any]]:
     """Deleting a check cannot change the verdict on a valid vector, so this leaves those out."""
     file = json.loads(VERIFIER.with_name("vectors.json").read_bytes())
     inputs = [vector["input"] for vector in file["vectors"] if not vector["valid"]]
-    further = map(json.loads, sys.argv[1:])
-    return [*(given | {"cluster": file["clusters"].get(given.get("cluster"))} for given in inputs), *further]
+    return [given | {"cluster": file["clusters"].get(given.get("cluster"))} for given in inputs]
 
 
 def effect_of_deleting(statement: ast.Expr, tree: ast.Module, refusals: list[tuple[dict[str, Any], Any]]) -> str:
