@@ -3,7 +3,7 @@
  * the manual, and otherwise it lists its clients. A test file has one of them. In a command, a word that begins with @ is a file of the test.
  */
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { copyFileSync, readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { until } from "../../../test/support/wait.ts";
@@ -50,11 +50,16 @@ export async function makeHomes(...flags: readonly string[]): Promise<void> {
   );
   const smallLog = "--set checkpointInterval=2 --set logWindow=16 --set pipelineDepth=2";
   await run(["init @founding --clients listed", ...parties, smallLog, ...flags].join(" "));
+  // The recommended replicas prune only what the archive has.
+  const keepBlocks = {
+    blocks: 150,
+    ...(hasManagers && { archive: (await run("key create @archive.key")).publicKey }),
+  };
   for (const bank of PARTIES) {
     const { fingerprint } = await run(`member review @${bank} --cluster @founding/cluster.json`);
     await run(`member join @${bank} --cluster @founding/cluster.json --fingerprint ${fingerprint}`);
     const settings = JSON.parse(textOf(`${bank}/replica.json`));
-    site.file(`${bank}/replica.json`, JSON.stringify({ ...settings, keepBlocks: { blocks: 150 } }));
+    site.file(`${bank}/replica.json`, JSON.stringify({ ...settings, keepBlocks }));
   }
 }
 
@@ -63,7 +68,11 @@ export async function found(...flags: readonly string[]): Promise<void> {
   await Promise.all(PARTIES.map((bank) => site.startReplica(bank)));
 }
 
-export const archive = () => run("archive @history --dir @a");
+export async function archive(): Promise<void> {
+  await run("archive @history --dir @a");
+  // A new archive makes a key of its own, but the replicas were told this one before they started.
+  if (hasManagers) copyFileSync(site.path("archive.key"), site.path("history/archive.key"));
+}
 
 export const connectedAs = <T>(bank: string, use: (connection: Connection) => Promise<T>) =>
   withConnection({ dir: site.path(bank), key: site.path(keyFiles[bank] ?? ""), timeout: 120 }, {}, use);

@@ -80,6 +80,7 @@ describe.runIf(hasPrograms("hledger"))("four banks that import at once", () => {
       ...(FULL ? ["--set checkpointInterval=64 --set logWindow=256 --set pipelineDepth=8"] : []),
     );
     await Promise.all(PARTIES.map((bank) => start(`start --home @${bank} --log-level warn`).printed(/^ready/m)));
+    await archive();
     const archiver = start("archive @history --follow --dir @a");
     for (const bank of PARTIES) {
       const own = accountOf(bank, 0);
