@@ -2,6 +2,7 @@
  * Runs the ledger that the manual recommends, with all its options at once, and with every replica in a process of its
  * own. Every gate runs this test, so it does each thing only once or twice.
  */
+import { chmodSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { Child } from "../../../test/support/processes.ts";
@@ -81,6 +82,7 @@ test("four banks pay each order once, through a lost primary, a new key, pruning
   expect(await (await fetch(`${withoutTokens}/api/v1/summary`)).text()).toMatch(/UNAVAILABLE.*--tokens/);
   const token = "t".repeat(32);
   const tokens = site.file("gateway.tokens", `reader ${token}\n`);
+  chmodSync(tokens, 0o600);
   const gateway = await start("serve", "--port", "0", "--dir", site.path("b"), "--tokens", tokens);
   const [url] = /http:\/\/[^/\s]+/.exec(gateway.stdout) ?? [];
   await eventually(async () => {
