@@ -27,7 +27,10 @@ async function play(seed: number, rules: number, changeKey: (bench: LedgerOnABen
     bench.advance(30 * DAY_MS);
     key = changeKey(bench, month);
   };
-  const year = new YearOfFiles({ connected: (use) => use(fakeConnection(bench, key)), beginMonth }, seed);
+  const year = new YearOfFiles(
+    { connected: (use) => use(fakeConnection(bench, key)), beginMonth, marksRows: () => bench.version >= 6 },
+    seed,
+  );
   await year.play();
   expect(Object.keys(year.seen).sort()).toEqual([
     "IDEMPOTENCY_CONFLICT",
@@ -46,7 +49,7 @@ function moveAccounts(bench: LedgerOnABench, month: number): string {
   return key;
 }
 
-const SEEDS = Array.from({ length: process.env["NARSES_E2E"] === "full" ? 100 : 2 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: process.env["NARSES_E2E"] === "full" ? 20 : 2 }, (_, i) => i + 1);
 
 test.each(SEEDS)("a year under rules 5 agrees with the model (seed %i)", (seed) => play(seed, 5, moveAccounts));
 

@@ -17,6 +17,8 @@ export interface World {
   connected<T>(use: (connection: Connection) => Promise<T>): Promise<T>;
   /** Moves the clock, which `Date.now` must show. It may also change the key or prune. */
   beginMonth(month: number): Promise<void>;
+  /** Returns whether the ledger now marks a row without a date that equals a recent one, as rules 6 do. */
+  marksRows(): boolean;
 }
 
 interface Row {
@@ -52,9 +54,10 @@ export class YearOfFiles {
   readonly #world: World;
   readonly #seed: number;
   #draws = 0;
+  #month = 0;
   readonly #files: File[] = [];
   /** The model: what was paid, by account, run and id. */
-  readonly #paid = new Map<string, Row & { readonly file: File }>();
+  readonly #paid = new Map<string, Row & { readonly file: File; readonly month: number }>();
 
   constructor(world: World, seed: number) {
     this.#world = world;
@@ -63,6 +66,7 @@ export class YearOfFiles {
 
   async play(): Promise<void> {
     for (let month = 0; month < 12; month++) {
+      this.#month = month;
       await this.#world.beginMonth(month);
       for (const from of PAYERS) await this.#newFile(from, month);
       for (let step = 0; step < 6; step++) await this.#returnTo(this.#pick(this.#files));
@@ -126,8 +130,17 @@ export class YearOfFiles {
     if (this.#paidElsewhere(file, row).length > 0 && file.rows.some(isPaidElsewhere)) return "IDEMPOTENCY_CONFLICT";
     if (!pays) return "unpaid";
     if (row.cents > FUNDS) return "OVERDRAFT";
-    this.#paid.set(nameOf(file, row.id), { ...row, file });
-    return "paid";
+    // An old table can pay its rent late, in the month in which a new table pays the same.
+    const isLikeRecent = [...this.#paid.values()].some(
+      (other) =>
+        other.month === this.#month &&
+        !other.file.isXml &&
+        other.file.from === file.from &&
+        other.id === row.id &&
+        hasSameContent(other, row),
+    );
+    this.#paid.set(nameOf(file, row.id), { ...row, file, month: this.#month });
+    return isLikeRecent && !file.isXml && this.#world.marksRows() ? "LIKE_OTHER_RUN" : "paid";
   }
 
   /** Imports the file from one or two machines at once. Only one of them may pay a row. */
@@ -137,13 +150,14 @@ export class YearOfFiles {
     const results = (await Promise.all(machines)).flat();
     for (const row of file.rows) {
       const first = this.#expected(file, row, !reportOnly);
-      const expected = machines.map((_, i) => (i > 0 && first === "paid" ? "replayed" : first));
+      const isPaid = first === "paid" || first === "LIKE_OTHER_RUN";
+      const expected = machines.map((_, i) => (i > 0 && isPaid ? "replayed" : first));
       const actual = results
         .filter(({ id }) => Number(id) === Number(row.id))
         .map(({ code, status }) => code ?? status);
       expect(actual.sort(), `seed ${this.#seed}: ${nameOf(file, row.id)}`).toEqual(expected);
       if (dryRun !== undefined) expect(dryRun.get(Number(row.id)), `the dry run of seed ${this.#seed}`).toBe(first);
-      this.#count(first);
+      this.#count(isPaid ? "paid" : first);
     }
   }
 
