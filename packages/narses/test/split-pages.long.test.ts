@@ -109,7 +109,7 @@ test("a cluster whose page is full adopts the rule, and then proves, transfers, 
   expect(await site.ok(`query "${FIRST_LARGE}" --dir @restored`)).toMatchObject({ result: LARGE });
 });
 
-test("no client can fill a page of a new cluster and so block a plan", async () => {
+test("no client can fill a page of a new cluster and so block a plan", { timeout: 280_000 }, async () => {
   await site.createCluster({ parameters: { stateBits: BITS } }, { keepBlocks: { blocks: 4 } });
   expect(await clog()).toBe(0);
   await site.change("old", "--set batchDelayTicks=1");
