@@ -83,11 +83,12 @@ test("four banks pay each order once, through a lost primary, a new key, pruning
   const token = "t".repeat(32);
   const tokens = site.file("gateway.tokens", `reader ${token}\n`);
   chmodSync(tokens, 0o600);
-  const gateway = await start("serve", "--port", "0", "--dir", site.path("b"), "--tokens", tokens);
+  const member = ["--dir", site.path("b"), "--key", site.path("b/admin.key")];
+  const gateway = await start("serve", "--port", "0", ...member, "--tokens", tokens);
   const [url] = /http:\/\/[^/\s]+/.exec(gateway.stdout) ?? [];
+  const route = `${url}/api/v1/accounts/${accountOf("a")}`;
+  expect((await fetch(route)).status).toBe(401);
   await eventually(async () => {
-    const route = `${url}/api/v1/accounts/${accountOf("a")}`;
-    expect((await fetch(route)).status).toBe(401);
     const answer = await (await fetch(route, { headers: { authorization: `Bearer ${token}` } })).json();
     expect(answer).toMatchObject({ result: { holdings: [{ balance: "202.00" }] } });
   });
