@@ -11,7 +11,7 @@ const ROOM_SHARE = 3 / 4;
 export interface FileUse {
   readonly id: number;
   readonly size: number;
-  /** The bytes of the live pages. */
+  /** The bytes of the live and the spilled pages. */
   readonly liveBytes: number;
   /** The bytes of all pages that are still needed, including those of open snapshots. */
   readonly usedBytes: number;
