@@ -3,10 +3,11 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { changeTo, signChange } from "@narses/client";
 import { defineStateMachine, epoch, type Block, type ClusterConfig, type NarsesError } from "@narses/core";
-import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
+import { deriveReplicaSeeds, hasher, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { ABANDONED } from "@narses/execution";
 import { createCluster, runningSource, saveSnapshot, startReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
+import { openStateStore } from "@narses/storage";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
@@ -66,6 +67,18 @@ async function replayed(blocks: readonly Block[]): Promise<Replay> {
 
 test("a replay carries its state into the next epoch", async () => {
   expect((await replayed(chain)).abandoned()).toEqual([]);
+});
+
+test("a replay can keep its state in a directory, which must not hold one yet", async () => {
+  const dir = join(directory, "replayed");
+  const replay = await openReplay(file, app, { dir });
+  for (const block of chain) await replay.execute(block);
+  await replay.close();
+  await expect(openReplay(file, app, { dir })).rejects.toMatchObject({ code: "DATA_DIR_FOREIGN" });
+  const state = await openStateStore({ directory: dir, hasher, mustExist: true });
+  onTestFinished(() => state.close());
+  expect(state.durableSeq).toBeGreaterThan(0);
+  expect(state.root()).toBe(chain[state.durableSeq]?.header.stateRoot);
 });
 
 test("an operation that is marked as abandoned needs a signed decision, even if all roots fit", async () => {

@@ -3,6 +3,7 @@
  * executing the blocks again, so hledger compares two independent sources. The chain ends at a block that f + 1
  * replicas attested.
  */
+import { mkdtempSync, rmSync } from "node:fs";
 import { setImmediate as yieldToEventLoop } from "node:timers/promises";
 import {
   codecOf,
@@ -105,6 +106,8 @@ interface Wanted {
   readonly decimals: ReadonlyMap<string, number>;
   /** Supplies the first blocks, instead of a replica. */
   readonly archive: Archive | undefined;
+  /** The replayed state is kept in a new folder whose path begins with this, so that memory does not grow with it. */
+  readonly scratchPrefix: string;
   readonly signal: AbortSignal;
   /** Called in order, after each block. */
   readonly onEntries: (entries: readonly Entry[], seq: number) => void;
@@ -123,12 +126,12 @@ async function* blocksOf(
   yield* fetchBlocks(client, { replica, first: archive.last + 1, last });
 }
 
-async function readFrom(connection: Connection, replica: number, wanted: Wanted): Promise<History> {
+async function readFrom(connection: Connection, replica: number, wanted: Wanted, dir: string): Promise<History> {
   const { cluster } = connection;
   const { last, hash, decimals, signal, onEntries } = wanted;
   const codec = codecOf(cluster);
   const watched = new Watched();
-  const replay = await openReplay(cluster, watched.app);
+  const replay = await openReplay(cluster, watched.app, { dir });
   let timeMs = 0;
   let previous: Digest | undefined;
   let founding: readonly Move[] = [];
@@ -171,12 +174,17 @@ export async function readHistory(connection: Connection, begin: () => void, wan
     problems.push("the cluster was restored from a snapshot, so its earlier history is in another chain");
   else
     for (const replica of connection.client.status().connected) {
+      const dir = mkdtempSync(wanted.scratchPrefix);
       try {
         begin();
-        return await readFrom(connection, replica, wanted);
+        return await readFrom(connection, replica, wanted, dir);
       } catch (error) {
         wanted.signal.throwIfAborted();
+        // Another replica cannot help if this machine's disk has failed.
+        if (error instanceof NarsesError && error.code === "DISK_FAILED") throw error;
         problems.push(`replica ${replica}: ${error instanceof Error ? error.message : String(error)}`);
+      } finally {
+        rmSync(dir, { recursive: true, force: true });
       }
     }
   const text = `a journal needs the whole chain, but no replica can supply it. If blocks were pruned, pass --archive DIR:\n  ${problems.join("\n  ")}`;

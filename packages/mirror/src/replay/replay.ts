@@ -1,5 +1,5 @@
 /**
- * Replays a chain in memory, from genesis or from a snapshot, and checks that every block gives the same results and
+ * Replays a chain, from genesis or from a snapshot, and checks that every block gives the same results and
  * state root. The commit certificates prove the order and the replay proves the outcome, so no replica has to be trusted.
  */
 import { NarsesError, view, type Block, type ClusterConfig, type StateMachine } from "@narses/core";
@@ -8,12 +8,12 @@ import type { OperationPlace } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import { AbandonedInChain, checkAppVersion, createExecutor, type Executor, type Head } from "@narses/execution";
 import { openHeads, silentLogger as logger } from "@narses/runtime";
-import { memoryBlockStore, memoryStateStore, type AuthenticatedState } from "@narses/storage";
+import { memoryBlockStore, memoryStateStore, openStateStore, type AuthenticatedState } from "@narses/storage";
 import { snapshotInMemory } from "@narses/storage/internal";
 import { blockHash } from "@narses/wire";
 import { requireSame } from "./difference.ts";
 
-/** Executes the blocks of a chain in order, in memory. `openReplay` creates it. */
+/** Executes the blocks of a chain in order. `openReplay` creates it. */
 export interface Replay {
   /**
    * Executes the next block.
@@ -56,6 +56,7 @@ class ChainReplay implements Replay {
     requireSame(block, executor.execute(seq, block.batch, { view: view(0), seq, digest, commits: [] }).block);
     // This lets the state drop what it keeps about its changes.
     if (seq % epoch.cluster.parameters.checkpointInterval === 0) await this.#state.checkpoint(seq);
+    else await this.#state.writeEarly?.();
   }
 
   abandoned(): readonly OperationPlace[] {
@@ -84,22 +85,30 @@ function missingBlocks(head: number, next: number): NarsesError {
   return new NarsesError("BLOCKS_MISSING", message, { first: head + 1, last: next - 1 });
 }
 
-/** Opens a replay, whose first block must be genesis (block 0). The caller must close it. */
-export async function openReplay(cluster: ClusterConfig, app: StateMachine): Promise<Replay> {
+/**
+ * Opens a replay, whose first block must be genesis (block 0). The caller must close it. The state is in memory, unless
+ * `dir` names an empty directory for it, which the caller may remove after closing.
+ * @throws NarsesError DATA_DIR_FOREIGN if `dir` already holds a state.
+ */
+export async function openReplay(
+  cluster: ClusterConfig,
+  app: StateMachine,
+  { dir }: { readonly dir?: string | undefined } = {},
+): Promise<Replay> {
   const epochs = new Epochs(cluster);
-  const state = await memoryStateStore({ hasher, bucketBits: cluster.parameters.stateBits });
-  const blocks = memoryBlockStore();
-  const { genesis } = await openHeads({
-    ...epochs.first,
-    epochs,
-    app,
-    state,
-    blocks,
-    hasher,
-    logger,
-    mustExist: false,
-  });
-  return new ChainReplay(epochs, app, state, genesis);
+  const layout = { hasher, bucketBits: cluster.parameters.stateBits };
+  const state = await (dir === undefined
+    ? memoryStateStore(layout)
+    : openStateStore({ ...layout, directory: dir, pageLog: true }));
+  try {
+    if (!state.fresh) throw new NarsesError("DATA_DIR_FOREIGN", `${dir} already holds a state; pass an empty \`dir\``);
+    const parts = { epochs, app, state, blocks: memoryBlockStore(), hasher, logger };
+    const { genesis } = await openHeads({ ...epochs.first, ...parts, mustExist: false });
+    return new ChainReplay(epochs, app, state, genesis);
+  } catch (error) {
+    await state.close();
+    throw error;
+  }
 }
 
 /** Opens a replay that executes the blocks after a snapshot. It verifies the snapshot, and skips earlier blocks. */

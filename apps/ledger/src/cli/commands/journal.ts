@@ -56,6 +56,7 @@ async function writeJournal(
       hash,
       decimals,
       archive,
+      scratchPrefix: `${file}.state-`,
       signal,
       onEntries: (entries, seq) => {
         if (entries.length > 0) write(entries.map((entry) => entryText(entry, decimals)).join(""));
