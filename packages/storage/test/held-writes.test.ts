@@ -109,7 +109,7 @@ async function pagesHashedBy(
   keys: readonly string[],
   prepare: (state: AuthenticatedState) => unknown,
 ): Promise<number> {
-  const sha256 = vi.fn(hasher.sha256);
+  const sha256 = vi.fn((...parts: Uint8Array[]) => hasher.sha256(...parts));
   const state = await new Disk().open({ ...hasher, sha256 });
   await prepare(state);
   state.splitPages?.(SPLIT_BYTES);
@@ -120,7 +120,7 @@ async function pagesHashedBy(
     for (const key of keys) state.put(key, payload(1_000 + round, 200));
     await state.writeEarly?.();
   }
-  return sha256.mock.calls.filter(([bytes]) => bytes.length > 200).length;
+  return sha256.mock.calls.filter(([bytes]) => (bytes?.length ?? 0) > 200).length;
 }
 
 test("the held values are bounded, so rewriting more keys than they take still writes pages early", async () => {

@@ -12,10 +12,17 @@ import { treeOf, type AuthenticatedState, type HashTree, type StateStaging } fro
 /** The longest names of this many subpages fit one call. */
 const SUBPAGES_ASKED_MAX = 256;
 
+/** Verified pages are written once they have this size, because each write needs two syncs. */
+const STAGED_BYTES_MIN = 4 << 20;
+const STAGED_PAGES_MIN = 4_096;
+
+/** The bucket of a page, or the name of a subpage. */
+type Name = number | string;
+
+/** Lists either pages or subpages. It has no object for each of them, because a state may have a million. */
 interface Missing {
-  /** The bucket of a page, or the name of a subpage. */
-  readonly name: number | string;
-  readonly hash: Uint8Array;
+  readonly names: readonly Name[];
+  hashAt(position: number): Uint8Array | undefined;
 }
 
 export interface CatchUp {
@@ -24,7 +31,7 @@ export interface CatchUp {
   readonly timers: Timers;
   /** Only a state after this slot is of use. */
   readonly after: number;
-  /** Called each time that verified pages were staged. */
+  /** Called each time that verified pages have arrived. */
   readonly onPages: () => void;
   /** Hears of a replica that failed or lied. */
   readonly onFailure: (replica: number, error: unknown) => void;
@@ -48,59 +55,69 @@ async function stageMissing(
     new Map(differing.filter((bucket) => !tree.hasPage(bucket)).map((bucket) => [bucket, new Uint8Array()])),
   );
   const pages = differing.filter((bucket) => tree.hasPage(bucket));
-  await stageAll(
-    reader,
-    pages.map((bucket) => ({ name: bucket, hash: tree.node(0, bucket) })),
-    staging,
-    onPages,
-  );
+  await stageAll(reader, { names: pages, hashAt: (i) => tree.node(0, pages[i] ?? 0) }, staging, onPages);
   for (;;) {
     const subpages = (await staging.missingSubpages?.(tree)) ?? [];
     if (subpages.length === 0) return;
-    await stageAll(reader, subpages, staging, onPages);
+    const names = subpages.map(({ name }) => name);
+    await stageAll(reader, { names, hashAt: (i) => subpages[i]?.hash }, staging, onPages);
   }
 }
 
 interface Verified {
-  readonly verified: ReadonlyMap<number | string, Uint8Array>;
+  readonly pages: readonly Uint8Array[];
+  readonly bytes: number;
   readonly isAll: boolean;
 }
 
-function verify(pages: readonly Uint8Array[], asked: readonly Missing[]): Verified {
-  const size = pages.reduce((sum, { length }) => sum + length, 0);
-  if (pages.length < asked.length && size < SNAPSHOT_CHUNK_BYTES_MAX) throw invalid("it sends too few pages at once");
-  const verified = new Map<number | string, Uint8Array>();
-  for (const [i, page] of pages.entries()) {
-    const wanted = asked[i];
-    if (wanted === undefined || !bytesEqual(hasher.sha256(page), wanted.hash)) throw invalid("it sent a wrong page");
-    verified.set(wanted.name, page.slice());
-  }
-  return { verified, isAll: pages.length === asked.length };
+/** Asks for the missing pages from position `first` on. The answer may end early. */
+function fetchFrom(reader: SnapshotReader, missing: Missing, first: number): Promise<Verified> {
+  const areSubpages = typeof missing.names[0] === "string";
+  const names = missing.names.slice(first, first + (areSubpages ? SUBPAGES_ASKED_MAX : SNAPSHOT_BUCKETS_MAX));
+  const question = areSubpages ? { part: "subpages", names } : { part: "buckets", buckets: names };
+  return reader.pages(question, (pages) => {
+    const bytes = pages.reduce((sum, { length }) => sum + length, 0);
+    if (pages.length < names.length && bytes < SNAPSHOT_CHUNK_BYTES_MAX)
+      throw invalid("it sends too few pages at once");
+    for (const [i, page] of pages.entries()) {
+      const hash = i < names.length ? missing.hashAt(first + i) : undefined;
+      if (hash === undefined || !bytesEqual(hasher.sha256(page), hash)) throw invalid("it sent a wrong page");
+    }
+    return { pages, bytes, isAll: pages.length === names.length };
+  });
 }
 
-/** `missing` are either pages or subpages. */
+/** Fetches further pages while the last ones are written. If the donors fail, all verified pages are still staged. */
 async function stageAll(
   reader: SnapshotReader,
-  missing: readonly Missing[],
+  missing: Missing,
   staging: StateStaging,
   onPages: () => void,
 ): Promise<void> {
-  const areSubpages = typeof missing[0]?.name === "string";
-  const askedMax = areSubpages ? SUBPAGES_ASKED_MAX : SNAPSHOT_BUCKETS_MAX;
-  const askFrom = (done: number): Promise<Verified> => {
-    const asked = missing.slice(done, done + askedMax);
-    const names = asked.map(({ name }) => name);
-    const question = areSubpages ? { part: "subpages", names } : { part: "buckets", buckets: names };
-    return reader.pages(question, (pages) => verify(pages, asked));
+  const { names } = missing;
+  let verified = new Map<Name, Uint8Array>();
+  let verifiedBytes = 0;
+  let writing = Promise.resolve();
+  const write = async (): Promise<void> => {
+    await writing;
+    writing = staging.put(verified);
+    writing.catch(() => undefined); // The next write, or the end, reports the failure.
+    verified = new Map();
+    verifiedBytes = 0;
   };
-  let coming: Promise<Verified> | undefined;
-  for (let done = 0; done < missing.length; ) {
-    const { verified } = await (coming ?? askFrom(done));
-    done += verified.size;
-    // A donor reads the next pages while these are written.
-    if (done < missing.length) coming = askFrom(done);
-    await staging.put(verified);
-    onPages();
+  try {
+    let coming: Promise<Verified> | undefined;
+    for (let done = 0; done < names.length; ) {
+      const { pages, bytes } = await (coming ?? fetchFrom(reader, missing, done));
+      for (const page of pages) verified.set(names[done++] ?? 0, page);
+      if (done < names.length) coming = fetchFrom(reader, missing, done);
+      verifiedBytes += bytes;
+      onPages();
+      if (verifiedBytes >= STAGED_BYTES_MIN || verified.size >= STAGED_PAGES_MIN) await write();
+    }
+  } finally {
+    if (verified.size > 0) await write();
+    await writing;
   }
 }
 

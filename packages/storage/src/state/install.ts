@@ -103,7 +103,9 @@ export function firstMissing(
   staged: ReadonlyMap<number, Uint8Array>,
 ): number | undefined {
   for (let bucket = 0; bucket < 2 ** target.bits; bucket++) {
-    if (!bytesEqual(target.node(0, bucket), staged.get(bucket) ?? live.node(0, bucket))) return bucket;
+    const hash = staged.get(bucket);
+    const isHere = hash === undefined ? target.hasSameLeaf(live, bucket) : bytesEqual(target.node(0, bucket), hash);
+    if (!isHere) return bucket;
   }
   return undefined;
 }

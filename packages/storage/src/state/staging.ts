@@ -9,6 +9,7 @@ import { referencesIn } from "../split/references.ts";
 import { SubpageSearch, type LiveSubpages } from "../split/subpage-search.ts";
 import { encodeAnchor } from "./anchor.ts";
 import type { PageBackend } from "./backend.ts";
+import { BucketHashes } from "./bucket-hashes.ts";
 import { dropStaged, finishInstall, firstMissing, stageAs } from "./install.ts";
 import { leafHash, type HashTree, type TreeNodes } from "./tree.ts";
 
@@ -57,7 +58,7 @@ export async function openStaging(options: StagingOptions): Promise<StateStaging
 
 class Staging implements StateStaging {
   readonly #options: StagingOptions;
-  readonly #staged = new Map<number, Uint8Array>();
+  readonly #staged: BucketHashes;
   /** The references of those staged pages that have any. */
   readonly #references = new Map<PageId, readonly Reference[]>();
   /** The hexadecimal hash of each staged subpage. */
@@ -67,6 +68,7 @@ class Staging implements StateStaging {
 
   constructor(options: StagingOptions) {
     this.#options = options;
+    this.#staged = new BucketHashes(2 ** options.live.bits);
   }
 
   /** Takes note of a page that the backend has staged. */
@@ -125,9 +127,9 @@ class Staging implements StateStaging {
 
   /** Returns whether the staged page of a bucket belongs to `tree`, and differs from the live one. */
   #replaces(tree: HashTree, bucket: number): boolean {
-    const wanted = tree.node(0, bucket);
     const staged = this.#staged.get(bucket);
-    return staged !== undefined && bytesEqual(staged, wanted) && !bytesEqual(this.live.node(0, bucket), wanted);
+    if (staged === undefined || tree.hasSameLeaf(this.#options.live, bucket)) return false;
+    return bytesEqual(staged, tree.node(0, bucket));
   }
 
   #searchFor(tree: HashTree): SubpageSearch {
