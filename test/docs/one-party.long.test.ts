@@ -1,4 +1,4 @@
-/** Allows each thing that the manual's table of powers denies, and runs the test that must notice it. */
+/** Allows each thing that the manual's page on one party denies, and runs the test that must notice it. */
 import { afterAll, expect, test } from "vitest";
 import { ClaimCheck } from "../mutation/claims.ts";
 import { DENIALS } from "./powers.ts";

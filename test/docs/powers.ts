@@ -1,4 +1,4 @@
-/** Ties each "cannot" in the manual's table of powers to a mutant that allows it, and to a test that then fails. */
+/** Ties each "cannot" of the manual's page on one party to a mutant that allows it, and to a test that then fails. */
 import type { ChosenMutant, Claim } from "../mutation/claims.ts";
 
 const denial = (name: string, [file, find, replace]: ChosenMutant, test: string, title: string): Claim => ({
@@ -43,13 +43,13 @@ export const DENIALS: readonly Claim[] = [
     "but not the turn that it claims",
   ),
   denial(
-    "Have more than a pipeline of blocks decided in front of a request",
+    "Have more than `pipelineDepth` decided blocks wait for execution in front of a request",
     ["packages/pbft/src/batching/batch-limits", "seq > executed + parameters.pipelineDepth", "false"],
     "packages/simulator/test/hostile-runs",
     "proposes 250 blocks at once",
   ),
   denial(
-    "Have a keyed operation executed twice",
+    "Have an operation with an idempotency key executed twice",
     ["packages/execution/src/sessions/idempotency-keys", "time - calledMs > lifetimeMs", "false"],
     "packages/execution/test/idempotency-keys",
     "an attempt that is held back never executes after another one",
@@ -109,7 +109,7 @@ export const DENIALS: readonly Claim[] = [
     "only with that right",
   ),
   denial(
-    "Feign a restore",
+    "Pretend that the cluster was restored from a backup",
     [`${SERVICE}/service-machine`, "cluster !== clusterOf(context).id", "false"],
     "apps/etcd/test/service/approvals",
     "only a real restore can be adopted",
@@ -128,7 +128,7 @@ export const DENIALS: readonly Claim[] = [
     "a manager pays nothing and decides nothing",
   ),
   denial(
-    "Survive its replacement by the admins",
+    "Keep control after the admins have replaced it",
     [`${LEDGER}/managers`, "managerOf(store, party) !== manager", "false"],
     "apps/ledger/test/managers",
     "a new manager ends all keys",
@@ -147,7 +147,7 @@ export const DENIALS: readonly Claim[] = [
     "it gains, blocks and hands on nothing",
   ),
   denial(
-    "Make a key unwritable by its choice of keys",
+    "Fill a page of the state, so that the keys on it become unwritable",
     ["packages/execution/src/executor/executor", "pageSplitBytes > 0", "false"],
     "packages/narses/test/split-pages.long",
     "no client can fill a page",
@@ -159,7 +159,7 @@ export const DENIALS: readonly Claim[] = [
     "for only f primaries of a cycle",
   ),
   denial(
-    "Hold up a reconfiguration by claiming turns",
+    "Hold up a reconfiguration with priority requests",
     ["packages/runtime/src/intake/admission", "claims?.wouldReconfigure(change) === true", "false"],
     "packages/simulator/test/hostile-runs",
     "claims that fill every line neither depose the primary nor delay a plan from its client",
@@ -184,7 +184,7 @@ export const DENIALS: readonly Claim[] = [
     "a live client refuses a proof of an earlier epoch",
   ),
   denial(
-    "Replace a known epoch",
+    "Replace an epoch that a client already knows",
     ["packages/client/src/epochs/epochs", "start.root === end.root", "true"],
     "packages/runtime/test/retired-keys",
     "a fork that retired keys sign is refused",
@@ -196,13 +196,13 @@ export const DENIALS: readonly Claim[] = [
     "cannot bring back a retired key",
   ),
   denial(
-    "Approve in a ledger",
+    "Approve an admin operation of a ledger",
     [`${LEDGER}/admins`, "putAdminList(store, { keys, named: keys.length })", "undefined"],
     "apps/ledger/test/decisions",
     "the retired keys cannot approve",
   ),
   denial(
-    "Approve grants",
+    "Approve a service's grants",
     [`${SERVICE}/approvals`, "votes.filter(({ replica }) => replicaKeys.includes(replica))", "votes"],
     "apps/etcd/test/service/approvals",
     "the approval of a retired replica does not count",
