@@ -125,7 +125,7 @@ test("four parties found and administer a ledger, replace a party and restore a 
   const parties = [...staying, "elm"];
   await apply("elm-joins.json", "elm");
   await elm.prints(READY);
-  await reader.follow("admins set", ["delta", "elm"]).ends(PENDING, 4);
+  await reader.follow("admins set").ends(PENDING, 4);
   const [command] = /admins set --pending \w+/.exec(await reader.shell("npx x status --dir birch").ends()) ?? [];
   await reader.shell(`npx narses-ledger ${command} --dir birch`).ends();
 
