@@ -79,7 +79,7 @@ export const RULE_MUTANTS: Readonly<Record<string, ChosenMutant>> = {
   D9: ["recover", "later === undefined || later.durableLsn < walk.nextLsn", "true"],
   D10: ["superblock", "getU32(bytes, FIELDS_BYTES - 4) !== crc32(bytes.subarray(0, FIELDS_BYTES - 4))", "copy > 0"],
   D11: ["transfer", "«dropUnreachable(r)»;", "dropSlots(r, () => true)"],
-  D13: ["amnesia", "witnesses(r) - 1", "of.length - 1"],
+  D13: ["amnesia", "answersNeeded(r) - 1", "of.length - 1"],
   D15: ["disk-space", "space.frozen = «since === undefined»", "false"],
 
   A1: ["verify", "envelopes.check(message.signed) === undefined", "true"],
@@ -138,7 +138,7 @@ export const RULE_MUTANTS: Readonly<Record<string, ChosenMutant>> = {
   R4: ["receipt", "merkleVerify(leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))", "true"],
   R5: ["check-link", "before.quorums.strong", "before.quorums.weak"],
   R6: ["fast-read", "halt !== undefined", "false"],
-  R7: ["state-receipt", "checkWitnesses(decoded.value, membership)", "({ seq: header.seq })"],
+  R7: ["state-receipt", "checkCheckpointSigners(decoded.value, membership)", "({ seq: header.seq })"],
 
   T1: ["timestamps", "ahead > timestampPrecisionMs", "false"],
   T2: [

@@ -112,7 +112,7 @@ const EDITS: Readonly<Record<string, readonly ChosenMutant[]>> = {
   "C7-too-deep": [canonical("depth > DEPTH_MAX")],
 
   "W1-outcomes": [receipt("receipt.outcomes.length !== weak")],
-  W1: [editIn("client/src/verify/witnesses")("checkpoints.length !== needed")],
+  W1: [editIn("client/src/verify/checkpoint-signers")("checkpoints.length !== needed")],
   W3: [signers("replica <= last")],
   W4: [signers("seq !== block.seq")],
   "W4-genesis": [votes('r.seq64("outcome seq", «1»)', "0")],

@@ -50,9 +50,9 @@ const BUGS: readonly Row[] = [
     bug: "a leaving replica's signature does not count for its last epoch, which never ends (SmartBFT#599, fabric#5024)",
     edit: {
       file: CHECK_LINK,
-      find: "checkWitnesses(decoded.value, before, before.quorums.strong);",
+      find: "checkCheckpointSigners(decoded.value, before, before.quorums.strong);",
       replace: `const nextConfig = decodeNextEpoch(provenValue(header, epochKey(before.cluster.epoch + 1), proof)).config;
-        checkWitnesses(decoded.value, { ...before, keyOf: (replica) => require("@narses/crypto").verifyingKey(Buffer.from(nextConfig.replicas[replica].publicKey, "hex")) }, before.quorums.strong);`,
+        checkCheckpointSigners(decoded.value, { ...before, keyOf: (replica) => require("@narses/crypto").verifyingKey(Buffer.from(nextConfig.replicas[replica].publicKey, "hex")) }, before.quorums.strong);`,
     },
     play: (rules) => epochReached(rules, whole),
     right: 1,
@@ -60,7 +60,11 @@ const BUGS: readonly Row[] = [
   },
   {
     bug: "an epoch that no quorum signed is accepted (diem#3130, tendermint/spec#326)",
-    edit: { file: CHECK_LINK, find: "checkWitnesses(decoded.value, before, before.quorums.strong);", replace: "" },
+    edit: {
+      file: CHECK_LINK,
+      find: "checkCheckpointSigners(decoded.value, before, before.quorums.strong);",
+      replace: "",
+    },
     play: (rules) => epochReached(rules, forged),
     right: "checkpoint-signature",
     wrong: 1,

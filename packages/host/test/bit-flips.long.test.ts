@@ -50,7 +50,7 @@ function chooseBit(file: string, random: Random): number {
 }
 
 /** Waits for the repair of any damage, and returns whether the replica has reported some. */
-async function untilWhole(cluster: DamagedCluster, victim: number, witness: number): Promise<boolean> {
+async function untilWhole(cluster: DamagedCluster, victim: number, healthy: number): Promise<boolean> {
   await cluster.expectNoWrongAnswer(victim);
   await cluster.replica(victim).scrub();
   // With PBFT, a replica that has lost its votes waits until the others have moved on.
@@ -59,15 +59,15 @@ async function untilWhole(cluster: DamagedCluster, victim: number, witness: numb
     if (engine.name === "pbft" && engine.silence?.cause === "amnesia" && transfer === null) await cluster.order(1);
     expect(engine.silence).toBeUndefined();
   });
-  await cluster.expectWhole(victim, witness);
+  await cluster.expectWhole(victim, healthy);
   const isReported = cluster.replica(victim).status().damage !== undefined;
   expect(cluster.log(victim).includes("DAMAGE on disk")).toBe(isReported);
   return isReported;
 }
 
-async function flipOne(cluster: DamagedCluster, victim: number, witness: number, random: Random): Promise<void> {
+async function flipOne(cluster: DamagedCluster, victim: number, healthy: number, random: Random): Promise<void> {
   await cluster.order(random.int(1, 4));
-  await cluster.expectWhole(victim, witness);
+  await cluster.expectWhole(victim, healthy);
   const isRunning = random.chance(1 / 3);
   if (!isRunning) await cluster.stop(victim);
   const name = chooseFile(cluster.path(victim), random);
@@ -81,7 +81,7 @@ async function flipOne(cluster: DamagedCluster, victim: number, witness: number,
     if (isRunning) {
       const known = cluster.replica(victim).status().damage?.foundMs;
       await cluster.replica(victim).scrub();
-      await untilWhole(cluster, victim, witness);
+      await untilWhole(cluster, victim, healthy);
       if (cluster.replica(victim).status().damage?.foundMs !== known) outcome = "repaired";
       // Most small files are read only at a start.
       await cluster.stop(victim);
@@ -92,7 +92,7 @@ async function flipOne(cluster: DamagedCluster, victim: number, witness: number,
       writeFileSync(file, before.content);
       await cluster.start(victim);
     });
-    if (await untilWhole(cluster, victim, witness)) outcome = "repaired";
+    if (await untilWhole(cluster, victim, healthy)) outcome = "repaired";
   } catch (cause) {
     const when = isRunning ? "running" : "stopped";
     throw new RangeError(`bit ${bit} of ${name}, replica ${when}. It logged:\n${cluster.log(victim)}`, { cause });
@@ -114,16 +114,16 @@ test.for(seeds)(
     const random = new Random(seed);
     const cluster = await DamagedCluster.create({ engine });
     const victim = random.pick(cluster.ids);
-    const witness = (victim + 1) % cluster.ids.length;
+    const healthy = (victim + 1) % cluster.ids.length;
     // A restart turns LevelDB's logs into tables.
     await cluster.order(18);
-    await cluster.expectWhole(victim, witness);
+    await cluster.expectWhole(victim, healthy);
     await cluster.stop(victim);
     await cluster.start(victim);
-    for (let flip = 0; flip < FLIPS_PER_SEED; flip++) await flipOne(cluster, victim, witness, random);
+    for (let flip = 0; flip < FLIPS_PER_SEED; flip++) await flipOne(cluster, victim, healthy, random);
     // The repairs are durable, and no flip has left damage that nobody has seen.
     await cluster.stop(victim);
     await cluster.start(victim);
-    expect(await untilWhole(cluster, victim, witness)).toBe(false);
+    expect(await untilWhole(cluster, victim, healthy)).toBe(false);
   },
 );

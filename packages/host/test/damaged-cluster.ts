@@ -206,14 +206,14 @@ export class DamagedCluster {
     for (const [seq, right] of this.#blocks.entries()) expect(await this.block(id, seq).catch(() => right)).toBe(right);
   }
 
-  /** Waits until a replica has the state of `witness` and votes. It must then have every note and every block. */
-  async expectWhole(id: number, witness: number): Promise<void> {
+  /** Waits until a replica has the state of `healthy` and votes. It must then have every note and every block. */
+  async expectWhole(id: number, healthy: number): Promise<void> {
     await eventually(async () => {
       const { head, engine, blockGaps, damage } = this.replica(id).status();
       const isRepaired = damage?.repaired ?? true;
       const found = { head: head.block, silence: engine.silence, blockGaps, isRepaired };
       expect(found).toEqual({
-        head: this.replica(witness).status().head.block,
+        head: this.replica(healthy).status().head.block,
         silence: undefined,
         blockGaps: [],
         isRepaired: true,
@@ -223,7 +223,7 @@ export class DamagedCluster {
     expect((await this.ask(id)).digest).toBe(digestOf(numbers(this.#count).map(noteOf).join()));
     const last = this.replica(id).status().head.seq;
     for (let seq = 0; seq <= last; seq++) {
-      if (seq === this.#blocks.length) await eventually(async () => this.#blocks.push(await this.block(witness, seq)));
+      if (seq === this.#blocks.length) await eventually(async () => this.#blocks.push(await this.block(healthy, seq)));
       expect(await this.block(id, seq), `block ${seq}`).toBe(this.#blocks[seq]);
     }
   }

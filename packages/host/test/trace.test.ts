@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { digest, replicaId, seqNum, view, type ReplicaId, type TransportHandlers } from "@narses/core";
 import { afterEach, expect, test } from "vitest";
-import { witnessMethods } from "../../runtime/src/calls/witness.ts";
+import { traceCalls } from "../../runtime/src/calls/trace-calls.ts";
 import { TRACE_KEPT_MAX, TRACE_PER_ANSWER_MAX } from "../../runtime/src/limits.ts";
 import { evidenceDirectory } from "../src/telemetry/evidence-directory.ts";
 import { Trace } from "../../runtime/src/telemetry/trace.ts";
@@ -85,17 +85,17 @@ test("the trace keeps the latest messages, and returns them in parts", () => {
   expect([last, messages.length, messages[0]?.n]).toEqual([count, TRACE_PER_ANSWER_MAX, count - TRACE_KEPT_MAX + 1]);
 });
 
-const directory = mkdtempSync(join(tmpdir(), "narses-witness-"));
+const directory = mkdtempSync(join(tmpdir(), "narses-trace-"));
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 test("clients can fetch proofs of misbehaviour by name, but no other file", async () => {
   const evidence = evidenceDirectory(join(directory, "evidence"));
-  const [[, ask] = ["", () => undefined]] = witnessMethods({ evidence });
+  const [[, ask] = ["", () => undefined]] = traceCalls({ evidence });
   expect(await ask({})).toEqual([]);
   await evidence.put("replica-2.evidence", new Uint8Array([7]));
   expect(await ask({})).toEqual(["replica-2.evidence"]);
   expect(new Uint8Array((await ask({ name: "replica-2.evidence" })) as Uint8Array)).toEqual(new Uint8Array([7]));
   for (const name of ["../replica.key", "/etc/hostname", ""])
     await expect(ask({ name })).rejects.toMatchObject({ code: "NOT_FOUND" });
-  expect(witnessMethods({})).toEqual([]);
+  expect(traceCalls({})).toEqual([]);
 });

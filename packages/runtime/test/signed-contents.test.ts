@@ -44,7 +44,7 @@ const HEADER: BlockHeader = {
   stateRoot: NULL_DIGEST,
 };
 
-function witnessesOf(stateRoot: BlockHeader["stateRoot"], signers: readonly number[]) {
+function signedHeaderOf(stateRoot: BlockHeader["stateRoot"], signers: readonly number[]) {
   const header = { ...HEADER, stateRoot };
   return { header, checkpoints: signers.map((id) => tools.checkpoint(id, header.seq, blockHash(hasher, header))) };
 }
@@ -62,7 +62,7 @@ describe("a range receipt", () => {
     const state = await memoryStateStore({ hasher, bucketBits: 6 });
     addKey(state, APP_INDEX, "key");
     if (value !== undefined) state.put(ENTRY, value);
-    const witnesses = witnessesOf(state.root(), [0, 1]);
+    const signedHeader = signedHeaderOf(state.root(), [0, 1]);
     const proofs = new Map([[ENTRY, state.prove(ENTRY)]]);
     const get = (key: string): Uint8Array | undefined => {
       proofs.set(key, state.prove(key));
@@ -70,7 +70,8 @@ describe("a range receipt", () => {
     };
     indexedKeys({ get }, APP_INDEX, keyBounds(range));
     edit?.(proofs);
-    return verifyRangeReceipt(codec.encodeRangeReceipt({ version: 1, ...witnesses, range, proofs }), cluster).entries;
+    return verifyRangeReceipt(codec.encodeRangeReceipt({ version: 1, ...signedHeader, range, proofs }), cluster)
+      .entries;
   }
 
   test("needs a proof for each entry", async () => {
@@ -143,7 +144,7 @@ describe("a link", () => {
       const config = { ...cluster, epoch: epoch(record.epoch) };
       state.put(key, encodeNextEpoch({ from: seqNum(record.from), firstView: view(VIEWS_PER_EPOCH), config }));
     }
-    const link = codec.encodeEpochLink({ ...witnessesOf(state.root(), [0, 1, 2]), proof: state.prove(key) });
+    const link = codec.encodeEpochLink({ ...signedHeaderOf(state.root(), [0, 1, 2]), proof: state.prove(key) });
     return new Epochs(cluster).add(link).cluster.epoch;
   }
 

@@ -10,7 +10,7 @@ export interface Hearing {
 
 /**
  * Returns whether a replica is cut off, although it may think that it votes. That is the case if it hears none of the
- * running replicas, or if f + 1 peers hear nothing from it. A peer that hears nobody is no witness against others.
+ * running replicas, or if f + 1 peers hear nothing from it. A peer that hears nobody does not count against others.
  */
 export function isCutOff(
   replica: number,

@@ -146,9 +146,9 @@ export function pageOf(given: readonly Answer[], { needed, slow, name, render }:
     ...slow.map(({ text }) => `Slow: ${text}.`),
     ...answers.map((answer) => answer.report?.headline ?? unanswered(answer)),
   ].join("\n");
-  const witnesses = new Set(slow.flatMap(({ reportedBy }) => reportedBy));
+  const reporters = new Set(slow.flatMap(({ reportedBy }) => reportedBy));
   const pages = answers.flatMap(({ replica, report }) =>
-    report === undefined || (report.findings.length === 0 && !witnesses.has(replica)) ? [] : [render(report)],
+    report === undefined || (report.findings.length === 0 && !reporters.has(replica)) ? [] : [render(report)],
   );
   const hints = [
     ...(up > 0 ? [`For the full report of one replica, run: ${name} why --replica N`] : []),

@@ -6,7 +6,7 @@ import { blockHash, epochKey, restrictedEpochKey } from "@narses/wire";
 import type { Membership } from "../cluster/membership.ts";
 import { fromBase64 } from "../support/text-bytes.ts";
 import { describe, invalid } from "../verify/invalid.ts";
-import { checkWitnesses, provenValue } from "../verify/witnesses.ts";
+import { checkCheckpointSigners, provenValue } from "../verify/checkpoint-signers.ts";
 
 const SUBJECT = "the link to the next epoch";
 
@@ -41,7 +41,7 @@ export function checkLink(
   const decoded = before.codec.decodeEpochLink(link);
   if (!decoded.ok) throw invalid(SUBJECT, "encoding", describe(decoded.rejection));
   const { header, proof } = decoded.value;
-  checkWitnesses(decoded.value, before, before.quorums.strong);
+  checkCheckpointSigners(decoded.value, before, before.quorums.strong);
   const copy = verifyStateProof(hasher, header.stateRoot, restrictedEpochKey(epoch + 1), proof);
   const value = copy.ok ? copy.value : provenValue(header, epochKey(epoch + 1), proof);
   const next = value === undefined ? undefined : recordOf(value);

@@ -7,7 +7,7 @@ import type { VerifiedRange } from "../verify/range-receipt.ts";
 import type { VerifiedState } from "../verify/state-receipt.ts";
 import type { Timers } from "../support/timers.ts";
 import type { Accepted } from "../verify/verifier.ts";
-import type { VerifiedBlockState } from "../verify/witnesses.ts";
+import type { VerifiedBlockState } from "../verify/checkpoint-signers.ts";
 
 /** The options of `read` and `readRange`. */
 export interface ReadOptions {

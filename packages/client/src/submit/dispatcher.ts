@@ -44,7 +44,7 @@ import { settleWithResult } from "./result.ts";
 import { createTally, findQuorum, supersedes, type Quorum, type VerifiedOutcomes } from "./tally.ts";
 import { clip } from "../support/text.ts";
 import { presumedPrimary, presumedView, createViewHint, reportView } from "./view-hint.ts";
-import { Witness } from "./witness.ts";
+import { BackupCopies } from "./backup-copies.ts";
 
 /**
  * The maximum number of settled bundles that the client remembers, to distinguish late replies from unsolicited ones.
@@ -79,7 +79,7 @@ export class Dispatcher {
   readonly #oversized = new OversizedBundles();
   readonly #viewHint;
   readonly #latency = new LatencyEstimate();
-  readonly #witness: Witness;
+  readonly #backupCopies: BackupCopies;
   /** The replica that was sent the bundles which have not gone to everybody. */
   #addressee: ReplicaId | undefined;
   #retransmissions = 0;
@@ -94,7 +94,10 @@ export class Dispatcher {
     this.#onDeferred = onDeferred;
     this.#random = seededRandom(options.jitterSeed);
     this.#viewHint = createViewHint(membership.quorums.n);
-    this.#witness = new Witness(options, { flights: this.#inFlight, copy: (flight) => this.#copyToBackups(flight) });
+    this.#backupCopies = new BackupCopies(options, {
+      flights: this.#inFlight,
+      copy: (flight) => this.#copyToBackups(flight),
+    });
   }
 
   get view(): number {
@@ -156,7 +159,7 @@ export class Dispatcher {
     if (toAll || large || bundle.claimsTurn === true || !this.#links.send(primary, flight.frame))
       this.#broadcast(flight);
     this.#arm(flight);
-    if (!traitsOf(this.#membership.cluster).leaderAnswers) this.#witness.watch(flight);
+    if (!traitsOf(this.#membership.cluster).leaderAnswers) this.#backupCopies.watch(flight);
   }
 
   /** Returns the presumed primary. If it has changed, it is sent the bundles that only its predecessor has. */
@@ -283,7 +286,7 @@ export class Dispatcher {
       for (const submission of flight.submissions) submission.reject(reason);
     }
     this.#inFlight.clear();
-    this.#witness.stop();
+    this.#backupCopies.stop();
   }
 
   #count(flight: InFlight, claim: string): void {
@@ -322,7 +325,7 @@ export class Dispatcher {
     const block = reply.outcome.body.block;
     recordCertifiedBlock(this.#blocks, header, block);
     if (flight.bundle.claimsTurn !== true) this.#latency.answered(this.#options.timers.now() - flight.sentAtMs);
-    this.#witness.answered(leafCount);
+    this.#backupCopies.answered(leafCount);
     this.#clockLagMs = Math.max(0, header.timestampMs - this.#options.timers.now());
     const refusal = refusalOfBundle(results[0]);
     if (refusal === OUT_OF_ORDER) {
@@ -416,7 +419,7 @@ export class Dispatcher {
     span?.end({ error: "no answer" });
     this.#options.timers.clear(timer);
     this.#inFlight.delete(bundle.digest);
-    this.#witness.settled(bundle.digest);
+    this.#backupCopies.settled(bundle.digest);
     setBounded(this.#completed, digestPrefix(bundle.digest), true, COMPLETED_BUNDLES_MAX);
   }
 }

@@ -17,7 +17,7 @@ import { membershipOf } from "../epochs/epochs.ts";
 import { describe, invalid } from "./invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
 import { storedValue } from "./state-receipt.ts";
-import { checkWitnesses, provenValue, type VerifiedBlockState } from "./witnesses.ts";
+import { checkCheckpointSigners, provenValue, type VerifiedBlockState } from "./checkpoint-signers.ts";
 
 /** The facts that a valid range receipt proves. */
 export interface VerifiedRange extends VerifiedBlockState {
@@ -54,7 +54,7 @@ export function checkRangeReceiptBytes(bytes: Uint8Array, membership: Membership
   const decoded = membership.codec.decodeRangeReceipt(bytes);
   if (!decoded.ok) throw invalid(SUBJECT, "encoding", describe(decoded.rejection));
   const { header, range, proofs } = decoded.value;
-  const found = checkWitnesses(decoded.value, membership);
+  const found = checkCheckpointSigners(decoded.value, membership);
   // Without an index, its root is provably absent, and every range would seem empty.
   if (membership.cluster.parameters.orderedKeys !== true)
     throw invalid(SUBJECT, "range-path", "this cluster keeps no order of its keys (parameters.orderedKeys)");

@@ -9,7 +9,7 @@ import { describe } from "./invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
 import { fromEpoch } from "../epochs/bounds.ts";
 import { membershipOf } from "../epochs/epochs.ts";
-import type { VerifiedBlockState } from "./witnesses.ts";
+import type { VerifiedBlockState } from "./checkpoint-signers.ts";
 import { checkSigners } from "./signers.ts";
 
 /** The facts that the signed head of a snapshot proves. */

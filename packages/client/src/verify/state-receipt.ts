@@ -7,7 +7,7 @@ import { APP_STATE_PREFIX, decodePayload } from "@narses/wire";
 import { membershipOf } from "../epochs/epochs.ts";
 import { describe, invalid } from "./invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
-import { checkWitnesses, provenValue, type VerifiedBlockState } from "./witnesses.ts";
+import { checkCheckpointSigners, provenValue, type VerifiedBlockState } from "./checkpoint-signers.ts";
 
 /** The facts that a valid state receipt proves about one key. */
 export interface VerifiedState extends VerifiedBlockState {
@@ -32,7 +32,7 @@ export function checkStateReceiptBytes(bytes: Uint8Array, membership: Membership
   const decoded = membership.codec.decodeStateReceipt(bytes);
   if (!decoded.ok) throw invalid(SUBJECT, "encoding", describe(decoded.rejection));
   const { header, key, proof } = decoded.value;
-  const found = checkWitnesses(decoded.value, membership);
+  const found = checkCheckpointSigners(decoded.value, membership);
   const value = provenValue(header, APP_STATE_PREFIX + key, proof);
   if (value === undefined) return { key, present: false, value: undefined, ...found };
   return { key, present: true, value: storedValue(value), ...found };

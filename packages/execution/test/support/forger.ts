@@ -86,14 +86,18 @@ export class Forger {
     const [checkpoint] = store.checkpoints;
     if (checkpoint === undefined) throw new RangeError("there is no checkpoint");
     const header = { ...this.#header, stateRoot: store.root() };
-    const witnesses = { version: 1, header, checkpoints: this.#checkpoints(header, this.#epoch.quorums.weak) } as const;
+    const signedHeader = {
+      version: 1,
+      header,
+      checkpoints: this.#checkpoints(header, this.#epoch.quorums.weak),
+    } as const;
     const walked: string[] = [];
     indexedKeys({ get: (key) => void walked.push(key) }, APP_INDEX, keyBounds({ limit: 1 }));
     const proofs = new Map(await Promise.all(walked.map(async (key) => [key, await checkpoint.prove(key)] as const)));
     const { codec } = this.#epoch;
     return {
-      state: codec.encodeStateReceipt({ ...witnesses, key: "key", proof: await checkpoint.prove("a/key") }),
-      range: codec.encodeRangeReceipt({ ...witnesses, range: { limit: 1 }, proofs }),
+      state: codec.encodeStateReceipt({ ...signedHeader, key: "key", proof: await checkpoint.prove("a/key") }),
+      range: codec.encodeRangeReceipt({ ...signedHeader, range: { limit: 1 }, proofs }),
     };
   }
 

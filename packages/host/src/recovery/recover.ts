@@ -167,7 +167,7 @@ async function isFirstState(file: string, { first }: Epochs): Promise<boolean> {
  * Verifies the receipts, and returns the last one and the last one at or before `until`. These two are enough, because
  * a block hash covers all earlier blocks.
  */
-function witnesses(receipts: readonly Uint8Array[], { file }: Epochs, until: number): readonly Remains[] {
+function remainsOfReceipts(receipts: readonly Uint8Array[], { file }: Epochs, until: number): readonly Remains[] {
   const verified = receipts.map((bytes) => verifyReceiptBytes(bytes, file)).sort((a, b) => b.seq - a.seq);
   return [...new Set([verified[0], verified.find(({ seq }) => seq <= until)])].flatMap((receipt) =>
     receipt === undefined ? [] : [ofReceipt(receipt)],
@@ -265,7 +265,7 @@ export async function recoverCluster(directory: string, options: RecoverOptions)
       if (!firstStates.includes(snapshot)) remains.push(ofSnapshot(await openSnapshot(snapshot, epochs.file)));
     remains.push(
       ...archives.map((archive) => ofArchive(archive, epochs)),
-      ...witnesses(receipts, epochs, until),
+      ...remainsOfReceipts(receipts, epochs, until),
       ofEpochs(epochs),
     );
     // A crash-fault cluster has no Byzantine replicas, so a survivor's state is always trusted.

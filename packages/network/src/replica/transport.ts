@@ -428,11 +428,11 @@ class Libp2pTransport implements LastingTransport {
     this.#moved.recordReport(member.replica, heartbeat.moved);
     const { self, cluster } = this.#options;
     const now = { wallMs: this.#wallMs(), nowMs: this.#context.clock.ms };
-    const witnesses = (): readonly ReplicaId[] =>
+    const reporters = (): readonly ReplicaId[] =>
       [...this.#peers.values()].flatMap((peer) => (peer.heartbeats.saysCopied(now.nowMs) ? [peer.member.replica] : []));
-    const known = witnesses().length > cluster.f;
+    const known = reporters().length > cluster.f;
     heartbeats.record(heartbeat, now);
-    const who = witnesses();
+    const who = reporters();
     if (known || who.length <= cluster.f) return;
     this.#logger.error(
       { replicas: who.join(" ") },

@@ -45,7 +45,7 @@ const GRACE_INTERVALS = 2;
  * Returns how many peers must report their position before a floor is known. Any set of that many peers shares a
  * correct replica with any quorum, because (n − Q + f + 1) + Q = n + f + 1. This replica is not one of those peers.
  */
-const witnesses = (r: Replica): number => n(r) - strong(r) + r.config.quorums.f + 1;
+const answersNeeded = (r: Replica): number => n(r) - strong(r) + r.config.quorums.f + 1;
 
 // ── start ────────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -351,12 +351,12 @@ const isPast = (r: Replica, floor: Claim | undefined): boolean =>
  * Computes the floor. Everything that this replica can have signed is for a slot at or below `floor.seq`, in a view at
  * or below `floor.view`. apps/docs/internals/pbft-amnesia.md has the proof.
  *
- * Any set of `witnesses` peers gives a valid bound, so the lowest claims are used, and each later answer can lower the
- * floor. Once all correct peers have answered, no Byzantine peer can have raised it.
+ * Any set of `answersNeeded` peers gives a valid bound, so the lowest claims are used, and each later answer can lower
+ * the floor. Once all correct peers have answered, no Byzantine peer can have raised it.
  */
 function findFloor(r: Replica, recall: Recall, silence: Extract<Silence, { cause: "amnesia" }>): void {
   const claims = [...recall.answers.values()].filter((claim) => claim !== undefined);
-  const lowest = (of: readonly number[]): number | undefined => [...of].sort((a, b) => a - b)[witnesses(r) - 1];
+  const lowest = (of: readonly number[]): number | undefined => [...of].sort((a, b) => a - b)[answersNeeded(r) - 1];
   const seq = lowest(claims.map((claim) => claim.seq));
   const reached = lowest(claims.map((claim) => claim.view));
   if (seq === undefined || reached === undefined) return;
@@ -474,7 +474,7 @@ export function describeSilence(r: Replica): EngineSilence | undefined {
   }
   const until =
     floor === undefined
-      ? `to find out when it may vote again, it needs answers from ${witnesses(r)} peers ` +
+      ? `to find out when it may vote again, it needs answers from ${answersNeeded(r)} peers ` +
         `with an intact vote history (${answered})`
       : `${untilPast(floor)} (now view ${r.view}, checkpoint ${r.stable.seq}); ` +
         "the other replicas change the view so that it can vote again";

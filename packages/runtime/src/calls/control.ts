@@ -44,7 +44,7 @@ import type { Access } from "../access/access.ts";
 import { HAND_OVER_CALL } from "../epochs/hand-over-call.ts";
 import { CallError } from "../base/call-error.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
-import { witnessMethods, type WitnessOptions } from "./witness.ts";
+import { traceCalls, type TraceCallOptions } from "./trace-calls.ts";
 import type { Events } from "../replies/events.ts";
 import type { Followers } from "../replies/followers.ts";
 import { EVENT_WAIT_MS_MAX } from "../limits.ts";
@@ -59,7 +59,7 @@ import type { EpochCheck } from "../old-clients/epoch-check.ts";
 import type { Sightings } from "../old-clients/sightings.ts";
 import type { Halt } from "../base/halt.ts";
 
-export interface ControlOptions extends WitnessOptions, ServingOptions {
+export interface ControlOptions extends TraceCallOptions, ServingOptions {
   readonly access: Access;
   readonly codec: Pick<Codec, "encodeToClient" | "encodeBlock">;
   readonly state: StateStore;
@@ -257,7 +257,7 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
         return unlessDiverged(options, () => options.attest(params));
       },
     ],
-    ...witnessMethods(options),
+    ...traceCalls(options),
     ...Object.entries(options.calls ?? {}).map(([name, method]): [string, Method] => [
       name,
       (params) => {

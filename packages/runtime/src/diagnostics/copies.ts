@@ -7,12 +7,12 @@ const REMEDY = "Stop one of them. Never run a copied or restored home directory 
 /** Reports a duplicate of a peer if this replica sees it, and of this replica if more than f peers report it. */
 export function copyFindings({ replica, f, peers }: ReplicaStatus): readonly string[] {
   const effect = `The two processes keep breaking each other's connections. ${REMEDY}`;
-  const witnesses = peers.filter(({ saysCopied }) => saysCopied === true).map((peer) => peer.replica);
+  const reporters = peers.filter(({ saysCopied }) => saysCopied === true).map((peer) => peer.replica);
   return [
-    ...(witnesses.length > f
+    ...(reporters.length > f
       ? [
           `an operator: another process uses the key of replica ${replica} (this replica), ` +
-            `according to ${replicas(witnesses)}. ${effect}`,
+            `according to ${replicas(reporters)}. ${effect}`,
         ]
       : []),
     ...peers

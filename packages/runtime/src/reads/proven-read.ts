@@ -111,7 +111,7 @@ export function createProvenReads(options: ProvenReadsOptions): ProvenReads {
   }
 
   /** Calls `make` with the newest certified state and its signatures, within the bound on concurrent proofs. */
-  async function proving<T>(make: (witnesses: Witnesses, checkpoint: StateCheckpoint) => Promise<T>): Promise<T> {
+  async function proving<T>(make: (signedHeader: SignedHeader, checkpoint: StateCheckpoint) => Promise<T>): Promise<T> {
     if (open >= PROOFS_AT_ONCE_MAX)
       throw new CallError("OVERLOADED", `${open} proofs are being made; ask later, or another replica`);
     open++;
@@ -128,8 +128,8 @@ export function createProvenReads(options: ProvenReadsOptions): ProvenReads {
     newest,
     async prove(key) {
       const full = appKey(key);
-      return proving(async (witnesses, checkpoint) =>
-        options.codec.encodeStateReceipt({ ...witnesses, key, proof: await checkpoint.prove(full) }),
+      return proving(async (signedHeader, checkpoint) =>
+        options.codec.encodeStateReceipt({ ...signedHeader, key, proof: await checkpoint.prove(full) }),
       );
     },
     async proveRange(asked) {
@@ -137,9 +137,9 @@ export function createProvenReads(options: ProvenReadsOptions): ProvenReads {
         throw new CallError("NOT_ALLOWED", "this cluster keeps no order of its keys (parameters.orderedKeys)");
       const range = { ...asked, limit: Math.min(asked.limit ?? PROVEN_ENTRIES_MAX, PROVEN_ENTRIES_MAX) };
       keyBounds(range);
-      return proving(async (witnesses, checkpoint) =>
+      return proving(async (signedHeader, checkpoint) =>
         options.codec.encodeRangeReceipt({
-          ...witnesses,
+          ...signedHeader,
           range,
           proofs: await proveRange(options.hasher, checkpoint, range),
         }),
@@ -148,4 +148,4 @@ export function createProvenReads(options: ProvenReadsOptions): ProvenReads {
   };
 }
 
-type Witnesses = Pick<StateReceipt, "version" | "header" | "checkpoints">;
+type SignedHeader = Pick<StateReceipt, "version" | "header" | "checkpoints">;

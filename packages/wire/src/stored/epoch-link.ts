@@ -10,7 +10,7 @@ import type { BlockHeader, Checkpoint, Signed, StateProof } from "@narses/core";
 import type { Context } from "../binary/context.ts";
 import { decoding, type Decoded } from "../binary/malformed.ts";
 import { Reader } from "../binary/reader.ts";
-import { readProof, readWitnesses, writeProof, writeWitnesses } from "./state-receipt.ts";
+import { readProof, readSignedHeader, writeProof, writeSignedHeader } from "./state-receipt.ts";
 import { TAG } from "../binary/tags.ts";
 
 /** Returns the state key of an epoch's configuration. Its value is the canonical JSON of a `NextEpoch`. */
@@ -30,7 +30,7 @@ export interface EpochLink {
 
 export function encodeEpochLink(c: Context, link: EpochLink): Uint8Array {
   const w = c.writer.begin();
-  writeWitnesses(w, c, TAG.EPOCH_LINK, link);
+  writeSignedHeader(w, c, TAG.EPOCH_LINK, link);
   writeProof(w, link.proof);
   return w.finish();
 }
@@ -39,8 +39,8 @@ export function encodeEpochLink(c: Context, link: EpochLink): Uint8Array {
 export const decodeEpochLink = (c: Context, bytes: Uint8Array): Decoded<EpochLink> =>
   decoding(() => {
     const r = new Reader(bytes);
-    const witnesses = readWitnesses(r, c, TAG.EPOCH_LINK);
+    const signedHeader = readSignedHeader(r, c, TAG.EPOCH_LINK);
     const proof = readProof(r);
     r.finish("epoch link");
-    return { ...witnesses, proof };
+    return { ...signedHeader, proof };
   });

@@ -10,7 +10,7 @@ import { RANGE_LIMIT_MAX, type KeyRange, type RangeReceipt, type StateProof } fr
 import type { Context } from "../binary/context.ts";
 import { decoding, type Decoded } from "../binary/malformed.ts";
 import { Reader } from "../binary/reader.ts";
-import { readProof, readText, readWitnesses, writeProof, writeText, writeWitnesses } from "./state-receipt.ts";
+import { readProof, readText, readSignedHeader, writeProof, writeText, writeSignedHeader } from "./state-receipt.ts";
 import { RECEIPT_VERSION, TAG } from "../binary/tags.ts";
 import type { Writer } from "../binary/writer.ts";
 
@@ -43,7 +43,7 @@ function readRange(r: Reader): KeyRange {
 
 export function encodeRangeReceipt(c: Context, receipt: RangeReceipt): Uint8Array {
   const w = c.writer.begin();
-  writeWitnesses(w, c, TAG.RANGE_RECEIPT, receipt);
+  writeSignedHeader(w, c, TAG.RANGE_RECEIPT, receipt);
   writeRange(w, receipt.range);
   w.u16(receipt.proofs.size);
   for (const [key, proof] of receipt.proofs) {
@@ -54,7 +54,7 @@ export function encodeRangeReceipt(c: Context, receipt: RangeReceipt): Uint8Arra
 }
 
 function readRangeReceipt(r: Reader, c: Context): RangeReceipt {
-  const witnesses = readWitnesses(r, c, TAG.RANGE_RECEIPT);
+  const signedHeader = readSignedHeader(r, c, TAG.RANGE_RECEIPT);
   const range = readRange(r);
   const proofs = new Map<string, StateProof>();
   for (
@@ -65,7 +65,7 @@ function readRangeReceipt(r: Reader, c: Context): RangeReceipt {
     proofs.set(readText(r, STATE_KEY_BYTES_MAX), readProof(r));
   }
   r.finish("range receipt");
-  return { version: RECEIPT_VERSION, ...witnesses, range, proofs };
+  return { version: RECEIPT_VERSION, ...signedHeader, range, proofs };
 }
 
 /** Checks only the structure. The client's `verifyRangeReceipt` decides whether it proves anything. */

@@ -26,7 +26,7 @@ const LEVEL_BYTES_MAX: number = (STATE_FAN_OUT - 1) * DIGEST_BYTES;
 const HAS_SUBPAGES = 128;
 
 /** Writes the common start of a state proof's container: header, block header and CHECKPOINT envelopes. */
-export function writeWitnesses(w: Writer, c: Context, tag: number, { header, checkpoints }: Witnesses): void {
+export function writeSignedHeader(w: Writer, c: Context, tag: number, { header, checkpoints }: SignedHeader): void {
   writeHeader(w, tag, c.epoch, RECEIPT_VERSION);
   writeBlockHeader(w, header);
   w.u16(checkpoints.length);
@@ -34,9 +34,9 @@ export function writeWitnesses(w: Writer, c: Context, tag: number, { header, che
 }
 
 /** A block header and the signed checkpoints that attest it. */
-export type Witnesses = Pick<StateReceipt, "header" | "checkpoints">;
+export type SignedHeader = Pick<StateReceipt, "header" | "checkpoints">;
 
-export function readWitnesses(r: Reader, c: Context, wanted: number): Witnesses {
+export function readSignedHeader(r: Reader, c: Context, wanted: number): SignedHeader {
   const version = r.u8("state receipt");
   if (version !== RECEIPT_VERSION) r.fail("state receipt", `version ${version}, this is ${RECEIPT_VERSION}`);
   const tag = r.u8("state receipt");
@@ -109,18 +109,18 @@ export function readProof(r: Reader): StateProof {
 
 export function encodeStateReceipt(c: Context, receipt: StateReceipt): Uint8Array {
   const w = c.writer.begin();
-  writeWitnesses(w, c, TAG.STATE_RECEIPT, receipt);
+  writeSignedHeader(w, c, TAG.STATE_RECEIPT, receipt);
   writeText(w, receipt.key);
   writeProof(w, receipt.proof);
   return w.finish();
 }
 
 function readStateReceipt(r: Reader, c: Context): StateReceipt {
-  const witnesses = readWitnesses(r, c, TAG.STATE_RECEIPT);
+  const signedHeader = readSignedHeader(r, c, TAG.STATE_RECEIPT);
   const key = readText(r, KEY_BYTES_MAX);
   const proof = readProof(r);
   r.finish("state receipt");
-  return { version: RECEIPT_VERSION, ...witnesses, key, proof };
+  return { version: RECEIPT_VERSION, ...signedHeader, key, proof };
 }
 
 /** Checks only the structure. The client's `verifyStateReceipt` decides whether it proves anything. */

@@ -7,7 +7,7 @@ import type { EvidenceStore } from "../telemetry/evidence.ts";
 import type { Trace } from "../telemetry/trace.ts";
 import { CallError } from "../base/call-error.ts";
 
-export interface WitnessOptions {
+export interface TraceCallOptions {
   readonly trace?: Pick<Trace, "read"> | undefined;
   readonly evidence?: EvidenceStore | undefined;
 }
@@ -20,10 +20,10 @@ const evidenceParams = z.strictObject({ name: z.string().max(256).optional() });
  * - `trace` returns the messages numbered above `after`.
  * - `evidence` returns the names of all proofs, or the bytes of the named proof.
  */
-export function witnessMethods({
+export function traceCalls({
   trace,
   evidence,
-}: WitnessOptions): readonly (readonly [string, (params: unknown) => unknown])[] {
+}: TraceCallOptions): readonly (readonly [string, (params: unknown) => unknown])[] {
   return [
     ...(trace === undefined
       ? []

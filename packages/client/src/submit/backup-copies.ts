@@ -16,8 +16,8 @@ const COPIES_PER_BLOCK = 4;
 const PAUSE_FACTOR_MAX = 2;
 
 /**
- * A client that has to copy bundles copies one at once, every this many `retransmitMs`. That copy is new to the backups,
- * and so proves the connection. Strangers who name the client can then no longer keep its replies away.
+ * A client that has to copy bundles copies one at once, every this many `retransmitMs`. That copy is new to the
+ * backups, and so proves the connection. Strangers who name the client can then no longer keep its replies away.
  */
 const PROOF_FACTOR = 20;
 
@@ -27,7 +27,7 @@ interface Watched {
   readonly copy: (flight: InFlight) => number;
 }
 
-export class Witness {
+export class BackupCopies {
   readonly #options: ResolvedOptions;
   readonly #watched: Watched;
   readonly #random: () => number;

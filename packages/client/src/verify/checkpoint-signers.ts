@@ -27,7 +27,7 @@ export interface VerifiedBlockState extends FromEpoch {
  * Verifies the checkpoint signatures on a block, and returns the block with its signers.
  * @throws NarsesError RECEIPT_INVALID unless exactly `needed` replicas signed. A receipt needs f + 1.
  */
-export function checkWitnesses(
+export function checkCheckpointSigners(
   { header, checkpoints }: Pick<StateReceipt, "header" | "checkpoints">,
   membership: Membership,
   needed: number = membership.quorums.weak,
