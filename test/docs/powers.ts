@@ -38,9 +38,9 @@ export const DENIALS: readonly Claim[] = [
   ),
   denial(
     "Defer a session's next operation more than twice and remain the primary",
-    ["packages/execution/src/work/slot-work", "claim >= 0", "false"],
-    "packages/execution/test/turns",
-    "but not the turn that it claims",
+    ["packages/execution/src/work/slot-work", "requested >= 0", "false"],
+    "packages/execution/test/priority",
+    "but not that of its priority request",
   ),
   denial(
     "Have more than `pipelineDepth` decided blocks wait for execution in front of a request",
@@ -160,9 +160,9 @@ export const DENIALS: readonly Claim[] = [
   ),
   denial(
     "Hold up a reconfiguration with priority requests",
-    ["packages/runtime/src/intake/admission", "claims?.wouldReconfigure(change) === true", "false"],
+    ["packages/runtime/src/intake/admission", "priority?.wouldReconfigure(change) === true", "false"],
     "packages/simulator/test/hostile-runs",
-    "claims that fill every line neither depose the primary nor delay a plan from its client",
+    "priority requests that fill every line neither depose the primary nor delay a plan from its client",
   ),
   denial(
     "Exceed its gateway's grants",

@@ -64,7 +64,7 @@ export {
 export { RulesFolder, type RulesFile } from "./application/rules-folder.ts";
 export { schemasOf } from "./application/rules-schemas.ts";
 export { highest } from "./values/highest.ts";
-export { acceptsClaims, hasVersion2 } from "./config/execution-version.ts";
+export { acceptsPriorityRequests, hasVersion2 } from "./config/execution-version.ts";
 export { START_OVER } from "./errors/start-over.ts";
 export { SourcePace } from "./protocol/source-pace.ts";
 export { releaseNeededBy, requireKnownParameters, skippableIn, typoHint } from "./config/compatibility.ts";

@@ -12,7 +12,8 @@ export const RESULT_BYTES_MAX: number = 256 << 10;
 export const BUNDLE_RESULT_BYTES_MAX: number = 2 << 20;
 /**
  * The maximum total size of one slot's results, divided evenly among its bundles. A bundle's share is
- * enforced like `BUNDLE_RESULT_BYTES_MAX`. The bundle that has the turn may add one result. All replicas must use the same value.
+ * enforced like `BUNDLE_RESULT_BYTES_MAX`. The bundle that has priority may add one result. All replicas must use the
+ * same value.
  */
 export const SLOT_RESULT_BYTES_MAX: number = 16 << 20;
 /**

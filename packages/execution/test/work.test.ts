@@ -136,7 +136,7 @@ test("a slot defers the expensive operations beyond its reserve, and still execu
   ]);
 });
 
-test("every session gets its turn, although the primary always puts the same ones first", () => {
+test("every session gets priority, although the primary always puts the same ones first", () => {
   const { codes } = replica();
   const winners = [1, 2, 3, 4, 5, 6, 7, 8].map((slot) =>
     codes(...keys.map((_, client) => from(client, 2 * slot - 1, [9_000, 9_000]))).findIndex(([code]) => code === "ok"),
@@ -144,7 +144,7 @@ test("every session gets its turn, although the primary always puts the same one
   expect(winners).toEqual([0, 0, 1, 2, 3, 0, 1, 2]);
 });
 
-test("a bundle that executes nothing cannot hold on to the turn", () => {
+test("a bundle that executes nothing cannot hold on to its priority", () => {
   const { codes } = replica();
   const repeated = from(0, 1, [9_000, 9_000]);
   codes(repeated);

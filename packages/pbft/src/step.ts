@@ -21,7 +21,7 @@ import type {
 import { assert, assertNever, view, InvariantViolation } from "@narses/core";
 import type { Reporting } from "@narses/core/internal";
 import { onCheckpoint, onCheckpointed, onStableProof } from "./checkpoints/checkpoint.ts";
-import { isClaim, onClaim, serveClaims } from "./batching/claims.ts";
+import { isPriorityRequest, onPriorityRequest, servePriorityRequests } from "./batching/priority-requests.ts";
 import { spreadVotes } from "./linear/collector.ts";
 import { describe } from "./describe.ts";
 import { onDue } from "./batching/application-timers.ts";
@@ -98,7 +98,7 @@ export function step(r: Replica, input: Input | HandOver): readonly Effect[] {
   }
   executeReady(r);
   considerResuming(r); // This runs after the votes, because ending a silence depends on the certificates held.
-  serveClaims(r);
+  servePriorityRequests(r);
   proposeReady(r);
   settleView(r);
   if (input.type === "tick") onTickEnd(r);
@@ -113,7 +113,7 @@ function dispatch(r: Replica, input: Input | HandOver): void {
     case "tick":
       return onTick(r, input);
     case "request":
-      return isClaim(input.bundle) ? onClaim(r, input.bundle, input) : onRequest(r, input.bundle);
+      return isPriorityRequest(input.bundle) ? onPriorityRequest(r, input.bundle, input) : onRequest(r, input.bundle);
     case "message":
       return onMessage(r, input.from, input.message);
     case "own":
@@ -168,7 +168,9 @@ function onMessage(r: Replica, from: ReplicaId, message: PeerMessage): void {
     case "status":
       return onStatus(r, from, message.status);
     case "forward":
-      return isClaim(message.bundle) ? onClaim(r, message.bundle, { from }) : onRequest(r, message.bundle);
+      return isPriorityRequest(message.bundle)
+        ? onPriorityRequest(r, message.bundle, { from })
+        : onRequest(r, message.bundle);
     case "fetch-batch":
       return onFetchBatch(r, from, message.digest);
     case "fetch-bundles":

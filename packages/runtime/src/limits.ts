@@ -64,8 +64,8 @@ export const PAYERS_MAX = 16_384;
 export const PENDING_BUNDLES_PER_CLIENT_MAX = 64;
 /** Bytes of one client's pending bundles. Further bundles are refused with OVERLOADED. */
 export const PENDING_BYTES_PER_CLIENT_MAX: number = 16 << 20;
-/** Pending claims of a turn from one client. Further claims are refused with OVERLOADED. */
-export const PENDING_CLAIMS_PER_CLIENT_MAX = 8;
+/** Pending priority requests from one client. Further ones are refused with OVERLOADED. */
+export const PRIORITY_REQUESTS_PER_CLIENT_MAX = 8;
 /** Bytes of all pending bundles. Further bundles are refused with OVERLOADED. */
 export const PENDING_BYTES_MAX: number = 256 << 20;
 /**

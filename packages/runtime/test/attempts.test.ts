@@ -162,7 +162,7 @@ test("a large reply is not repeated while it may be on its way, and its block is
   await ask(other);
 });
 
-test("a cluster without version 2 refuses a claim for good", async () => {
+test("a cluster without version 2 refuses a priority request for good", async () => {
   const { c, open } = await started({ executionVersion: 1 });
   const { client } = await open();
   const [outcome] = await client.forward(c.tools.bundle([apply({ add: 1 })], { claimsTurn: true }).bytes);

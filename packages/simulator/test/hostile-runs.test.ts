@@ -42,29 +42,32 @@ const PLANS = [
   ["that a backup relays first", true],
 ] as const;
 
-test.each(PLANS)("claims that fill every line neither depose the primary nor delay a plan %s", async (_, isRelayed) => {
-  const admin = signingKeyFromSeed(sha256(Uint8Array.of(1)));
-  const flood = floodFault(300);
-  const begin: Fault["begin"] = (replica, world, all) => {
-    flood.begin(replica, world, all);
-    const parameters = { ...parametersOf("current"), pendingBundlesMax: 400 };
-    const plan = signChange(world.clusterId, changeTo({ ...world.cluster, parameters, epoch: epoch(1) }), admin);
-    const bundle = new HostileKeys(world).sign("operator", { kind: "change", payload: encodePayload(plan) }, true);
-    const relay = (one: typeof bundle) =>
-      all[3]?.sendToPeer(replica.id, world.codec.encodePeer({ type: "forward", bundle: one }));
-    // The backup's other claims take the place that the primary keeps for it.
-    const decoy = (name: string) => new HostileKeys(world).sign(name, jobOf({ units: 240_000 }), true);
-    if (isRelayed) replica.process.after(500_000, () => [decoy("a"), bundle, decoy("b")].map(relay));
-    if (replica.id < 3) replica.process.after(2_000_000, () => new HostileKeys(world).deliver(replica, bundle));
-  };
-  const { viewChanges, replicas, reconfiguredMs } = await measureService({
-    ...RUN,
-    seconds: 8,
-    parameters: { pendingBundlesMax: 400 },
-    admins: { keys: [toHex(admin.publicKey)], threshold: 1 },
-    fault: { ...flood, begin },
-  });
-  expect(viewChanges.filter(({ isRotation }) => !isRotation)).toEqual([]);
-  expect(replicas[1]?.core.status().pendingBundles).toBeGreaterThan(50);
-  expect(reconfiguredMs).toBeLessThan(7_000);
-});
+test.each(PLANS)(
+  "priority requests that fill every line neither depose the primary nor delay a plan %s",
+  async (_, isRelayed) => {
+    const admin = signingKeyFromSeed(sha256(Uint8Array.of(1)));
+    const flood = floodFault(300);
+    const begin: Fault["begin"] = (replica, world, all) => {
+      flood.begin(replica, world, all);
+      const parameters = { ...parametersOf("current"), pendingBundlesMax: 400 };
+      const plan = signChange(world.clusterId, changeTo({ ...world.cluster, parameters, epoch: epoch(1) }), admin);
+      const bundle = new HostileKeys(world).sign("operator", { kind: "change", payload: encodePayload(plan) }, true);
+      const relay = (one: typeof bundle) =>
+        all[3]?.sendToPeer(replica.id, world.codec.encodePeer({ type: "forward", bundle: one }));
+      // The backup's other priority requests take the place that the primary keeps for it.
+      const decoy = (name: string) => new HostileKeys(world).sign(name, jobOf({ units: 240_000 }), true);
+      if (isRelayed) replica.process.after(500_000, () => [decoy("a"), bundle, decoy("b")].map(relay));
+      if (replica.id < 3) replica.process.after(2_000_000, () => new HostileKeys(world).deliver(replica, bundle));
+    };
+    const { viewChanges, replicas, reconfiguredMs } = await measureService({
+      ...RUN,
+      seconds: 8,
+      parameters: { pendingBundlesMax: 400 },
+      admins: { keys: [toHex(admin.publicKey)], threshold: 1 },
+      fault: { ...flood, begin },
+    });
+    expect(viewChanges.filter(({ isRotation }) => !isRotation)).toEqual([]);
+    expect(replicas[1]?.core.status().pendingBundles).toBeGreaterThan(50);
+    expect(reconfiguredMs).toBeLessThan(7_000);
+  },
+);

@@ -18,7 +18,7 @@ import { clusterIdOf, parseClusterFile } from "@narses/membership/internal";
 import { Epochs } from "../epochs/epochs.ts";
 import { cursorText, inHistory, type EventCursor } from "../events/cursor.ts";
 import { checkHistory, historyOf } from "../events/position.ts";
-import { expiryOf, mustClaim, withDate, withDeferrals } from "../submit/attempts.ts";
+import { expiryOf, needsPriority, withDate, withDeferrals } from "../submit/attempts.ts";
 import { encodeApply, FirstResults } from "../submit/idempotency.ts";
 import { withSignature } from "../support/signing.ts";
 import { randomPart } from "../sessions/session-choice.ts";
@@ -230,7 +230,7 @@ class HttpClient implements GatewayClient {
     const parts = { session: this.#session.number, ridFirst: requestId(rid), ackLow: rid - 1 };
     const { cluster, codec } = this.epochs.current;
     const operations = [withDate(cluster, operation, startedMs + this.#clockLagMs)];
-    const claimsTurn = mustClaim(cluster, deferrals);
+    const claimsTurn = needsPriority(cluster, deferrals);
     const make = (key: SigningKey): Bundle => codec.makeBundle({ ...parts, key, claimsTurn, operations });
     return withSignature(this.#options.key, make, { signal });
   }

@@ -15,7 +15,7 @@ import {
   type SeqNum,
   type SigningKey,
 } from "@narses/core";
-import { expiryOf, mustClaim, withDate, withDeferrals } from "../submit/attempts.ts";
+import { expiryOf, needsPriority, withDate, withDeferrals } from "../submit/attempts.ts";
 import { BUNDLE_OVERHEAD_BYTES, fitsOneBundle, loweredLimitsText, operationBytes } from "../submit/bundle-size.ts";
 import { BundleTiming } from "../submit/bundle-timing.ts";
 import { DeferredOperations } from "../submit/deferred.ts";
@@ -321,7 +321,7 @@ export class Session {
     const { parameters } = this.#membership.cluster;
     const { bundlesInFlight, outstanding } = this.#options.limits;
     while (this.#dispatcher.size < bundlesInFlight && this.#signing === undefined) {
-      // A later FIFO bundle would pass the claim in its line, and be refused again and again.
+      // A later FIFO bundle would pass the priority request in its line, and be refused again and again.
       if (this.#options.fifo && this.#dispatcher.flights[0]?.bundle.claimsTurn === true) return;
       const limits = {
         operationsMax: Math.min(parameters.bundleOperationsMax, outstanding - this.#ids.outstanding),
@@ -357,8 +357,9 @@ export class Session {
     const operations = submissions.map(({ operation, startedMs }) =>
       withDate(cluster, operation, startedMs + clockLagMs),
     );
-    // Only the first bundle after a deferral may claim. It acknowledges all earlier ones, so nothing can hold it back.
-    const claimsTurn = size === 0 && mustClaim(cluster, submissions[0]?.deferrals ?? 0);
+    // Only the first bundle after a deferral may ask for priority. It acknowledges all earlier ones, so nothing can
+    // hold it back.
+    const claimsTurn = size === 0 && needsPriority(cluster, submissions[0]?.deferrals ?? 0);
     const session = this.#session;
     const { next: ridFirst, ackLow } = this.#ids;
     const make = (ready: SigningKey): Bundle =>

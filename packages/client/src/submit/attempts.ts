@@ -1,12 +1,16 @@
-/** Decides what each attempt of an operation says about itself: when it was called, and whether it claims a turn. */
+/**
+ * Decides what each attempt of an operation says about itself: when it was called, and whether it asks for priority.
+ */
 import { NarsesError, type ClusterConfig, type Operation } from "@narses/core";
-import { acceptsClaims, attemptLifetimeMs, dated, hasVersion2 } from "@narses/core/internal";
+import { acceptsPriorityRequests, attemptLifetimeMs, dated, hasVersion2 } from "@narses/core/internal";
 
-/** After one deferral an operation usually finds room, and a claim would make it wait for a block of its own. */
-const DEFERRALS_BEFORE_CLAIM = 2;
+/**
+ * After one deferral an operation usually finds room, and a priority request would have to wait for a block of its own.
+ */
+const DEFERRALS_BEFORE_PRIORITY = 2;
 
-export const mustClaim = (cluster: ClusterConfig, deferrals: number): boolean =>
-  deferrals >= DEFERRALS_BEFORE_CLAIM && acceptsClaims(cluster);
+export const needsPriority = (cluster: ClusterConfig, deferrals: number): boolean =>
+  deferrals >= DEFERRALS_BEFORE_PRIORITY && acceptsPriorityRequests(cluster);
 
 /** Gives a keyed operation the time of its call, so that nobody can have it executed after its key has expired. */
 export function withDate({ parameters }: ClusterConfig, operation: Operation, calledMs: number): Operation {

@@ -3,7 +3,7 @@
  * used up their request ids without executing them, so each still executes at most once.
  *
  * They leave only when nothing else is in flight, and before anything new. That keeps FIFO order, and it lets the first
- * new bundle acknowledge all earlier ones, which earns the session its turn.
+ * new bundle acknowledge all earlier ones, which earns the session priority.
  */
 import type { PackLimits } from "./outbox.ts";
 import type { Submission } from "./unit.ts";

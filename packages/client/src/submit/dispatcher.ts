@@ -155,7 +155,7 @@ export class Dispatcher {
     this.#completed.delete(digestPrefix(bundle.digest));
     // A proposal names a large bundle only by its digest, so every replica needs its own copy.
     const large = bundle.bytes.length > this.#membership.cluster.parameters.largeBundleBytes;
-    // A claim must enter the line of every replica now, because the backups time it only at the front.
+    // A priority request must enter the line of every replica now, because the backups time it only at the front.
     if (toAll || large || bundle.claimsTurn === true || !this.#links.send(primary, flight.frame))
       this.#broadcast(flight);
     this.#arm(flight);

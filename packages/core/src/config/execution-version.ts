@@ -6,6 +6,8 @@ import type { Parameters } from "./parameters.ts";
 export const hasVersion2 = ({ executionVersion = 1 }: Pick<Parameters, "executionVersion">): boolean =>
   executionVersion >= 2;
 
-/** Returns whether bundles may claim a turn. A crash engine needs no claims, because its leader is not hostile. */
-export const acceptsClaims = (cluster: Pick<ClusterConfig, "engine" | "parameters">): boolean =>
+/**
+ * Returns whether the cluster accepts priority requests. A crash engine needs none, because its leader is not hostile.
+ */
+export const acceptsPriorityRequests = (cluster: Pick<ClusterConfig, "engine" | "parameters">): boolean =>
   traitsOf(cluster).faults !== "crash" && hasVersion2(cluster.parameters);

@@ -32,7 +32,7 @@ export type Input<P extends Protocol = Pbft> =
       readonly bundle: Verified<Bundle>;
       /** True if another request follows immediately, so a proposal can wait for it. The last of a run omits it. */
       readonly more?: boolean;
-      /** True for an approved reconfiguration that claims a turn. It passes the other claims. */
+      /** True for an approved reconfiguration in a priority request. It passes the other priority requests. */
       readonly isUrgent?: boolean;
       /** True if executing the bundle will probably keep a replica busy for tens of milliseconds, or longer. */
       readonly isLong?: boolean;

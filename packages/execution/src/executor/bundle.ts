@@ -46,7 +46,7 @@ interface OrderedBundle {
   readonly operationsBefore: number;
   readonly room: ResultRoom;
   readonly work: SlotWork | undefined;
-  readonly hasTurn: boolean;
+  readonly hasPriority: boolean;
   /** Returns the slot's random seed. */
   readonly seed: () => Uint8Array;
   readonly replies: SlotReplies;
@@ -279,7 +279,7 @@ function executeOperations(tools: Tools, run: BundleRun): BundleResults {
   const { app, logger, hasher, parameters, epoch, shared, meter, onWork } = tools;
   const { writes, orderedBundle, session, kept } = run;
   const { bundle, time, previousTime, seq, seed } = orderedBundle;
-  const { room, work, hasTurn, leafIndex, batchDigest: batch, interceptor } = orderedBundle;
+  const { room, work, hasPriority, leafIndex, batchDigest: batch, interceptor } = orderedBundle;
   let ran = false;
   let denial: Uint8Array | undefined;
   let isDeferred = wouldOvertake(session, bundle);
@@ -351,6 +351,6 @@ function executeOperations(tools: Tools, run: BundleRun): BundleResults {
       key?.record({ epoch: epoch?.cluster.epoch ?? 0, seq, operation: orderedBundle.operationsBefore + index });
     results.push(result);
   }
-  if (ran) noteDeferral(session, bundle, { seq, isDeferred, hadTurn: hasTurn });
+  if (ran) noteDeferral(session, bundle, { seq, isDeferred, hadPriority: hasPriority });
   return { results, ran };
 }

@@ -40,7 +40,7 @@ import { SlotReplies } from "../sessions/slot-replies.ts";
 import { replyKey } from "../state/state-keys.ts";
 import { meterFor } from "../work/meter.ts";
 import { ResultRoom } from "../work/result-room.ts";
-import { SlotWork, turnIn } from "../work/slot-work.ts";
+import { SlotWork, priorityIn } from "../work/slot-work.ts";
 import { executeBundle, type ExecutedBundle, type Tools } from "./bundle.ts";
 
 /** The sessions that the evictions of one slot closed permanently. */
@@ -165,10 +165,10 @@ export function createExecutor(options: ExecutorOptions): Executor {
       const sessionOf = (bundle: Bundle): Session | undefined =>
         tools.sessions.read(state, bundle, parameters.sessionWindow);
       const mayDefer = tools.meter !== undefined || hasVersion2(parameters);
-      const turn = mayDefer ? turnIn(batch?.bundles ?? [], sessionOf) : undefined;
+      const priorityIndex = mayDefer ? priorityIn(batch?.bundles ?? [], sessionOf) : undefined;
       const sharers = hasVersion2(parameters) ? operationsIn(batch) : Infinity;
-      const work = tools.meter && new SlotWork(tools.meter, turn, sharers);
-      const room = new ResultRoom(batch?.bundles.length ?? 0, hasVersion2(parameters) ? turn : undefined);
+      const work = tools.meter && new SlotWork(tools.meter, priorityIndex, sharers);
+      const room = new ResultRoom(batch?.bundles.length ?? 0, hasVersion2(parameters) ? priorityIndex : undefined);
       const version = appVersionIn(state);
       let ordered = 0;
       options.onProgress?.(0);
@@ -186,7 +186,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
           operationsBefore,
           room,
           work,
-          hasTurn: leafIndex === turn,
+          hasPriority: leafIndex === priorityIndex,
           seed,
           replies,
           interceptor,

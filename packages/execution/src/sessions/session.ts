@@ -38,7 +38,7 @@ export interface Session {
    * the smallest pair identifies the least recently used session.
    */
   active: { readonly seq: number; readonly leafIndex: number };
-  /** The slot since which the session waits for its turn, and its last deferred id. See `work/slot-work.ts`. */
+  /** The slot since which the session waits for priority, and its last deferred id. See `work/slot-work.ts`. */
   deferral?: { readonly sinceSeq: number; readonly ridLast: number } | undefined;
   /** The party of its key when it last executed an operation, in a cluster with `admitsByParty`. */
   party?: string | undefined;

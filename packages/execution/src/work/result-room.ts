@@ -6,22 +6,22 @@ import { BUNDLE_RESULT_BYTES_MAX, RESULT_BYTES_MAX, SLOT_RESULT_BYTES_MAX } from
 
 export class ResultRoom {
   readonly #share: number;
-  readonly #turn: number | undefined;
+  readonly #priorityIndex: number | undefined;
   #used = 0;
   #left = 0;
   /** The bytes that the current bundle may still use without taking them from the slot. */
   #extra = 0;
 
-  /** The bundle at `turn` has room for one result of the largest size, besides its share. */
-  constructor(bundles: number, turn: number | undefined) {
+  /** The bundle at `priorityIndex` has room for one result of the largest size, besides its share. */
+  constructor(bundles: number, priorityIndex: number | undefined) {
     this.#share = Math.floor(SLOT_RESULT_BYTES_MAX / Math.max(1, bundles));
-    this.#turn = turn;
+    this.#priorityIndex = priorityIndex;
   }
 
   /** Begins the bundle at this index. */
   begin(index: number): void {
     this.#left = Math.min(BUNDLE_RESULT_BYTES_MAX, this.#share * (index + 1) - this.#used);
-    this.#extra = index === this.#turn ? RESULT_BYTES_MAX : 0;
+    this.#extra = index === this.#priorityIndex ? RESULT_BYTES_MAX : 0;
     this.#left = this.#extra > 0 ? Math.max(this.#left, this.#extra) : this.#left;
   }
 

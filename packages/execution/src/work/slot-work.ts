@@ -1,12 +1,12 @@
 /**
- * Bounds the work of a slot, and gives every session its turn.
+ * Bounds the work of a slot, and makes sure that no session is deferred for ever.
  *
  * Each operation has a small allowance of its own, so nobody can crowd out ordinary operations. Anything beyond that
  * comes from the slot's reserve. An operation that finds the reserve too low is deferred with the rest of its bundle:
  * they change nothing, their request ids are used up, and the client submits them again.
  *
- * One bundle of a slot has the turn, which is a whole budget to itself. It is the bundle that claims the turn. Without a
- * claim, it belongs to the session that has waited longest, but a faulty primary can spoil that.
+ * One bundle of a slot has priority, which is a whole budget to itself. It is the slot's priority request, if there is
+ * one. Otherwise priority goes to the session that has waited longest, but a faulty primary can spoil that.
  */
 import type { Bundle } from "@narses/core";
 import { ridState, type Session } from "../sessions/session.ts";
@@ -14,7 +14,7 @@ import type { Meter } from "./meter.ts";
 
 /** An operation's own allowance is `workMax` divided by this. All replicas must use the same value. */
 const ALLOWANCES_PER_BUDGET = 500;
-/** The part of `workMax` that is left for other work beside the work whose turn it is. */
+/** The part of `workMax` that is left for other work beside the work that has priority. */
 export const MINOR_SHARE: number = 1 / 4;
 
 /** Returns whether the client signed this bundle before it knew of its session's deferral. */
@@ -29,22 +29,26 @@ export const wouldOvertake = (session: Session, bundle: Bundle): boolean =>
 export function noteDeferral(
   session: Session,
   bundle: Bundle,
-  { seq, isDeferred, hadTurn }: { readonly seq: number; readonly isDeferred: boolean; readonly hadTurn: boolean },
+  {
+    seq,
+    isDeferred,
+    hadPriority,
+  }: { readonly seq: number; readonly isDeferred: boolean; readonly hadPriority: boolean },
 ): void {
   if (predatesDeferral(session, bundle)) return;
-  const sinceSeq = hadTurn ? seq : (session.deferral?.sinceSeq ?? seq);
+  const sinceSeq = hadPriority ? seq : (session.deferral?.sinceSeq ?? seq);
   const ridLast = Math.min(bundle.ridFirst + bundle.operationCount - 1, session.highest);
   session.deferral = isDeferred ? { sinceSeq, ridLast } : undefined;
 }
 
-/** Returns the index of the bundle that has the turn, if any has. */
-export function turnIn(
+/** Returns the index of the bundle that has priority, if any has. */
+export function priorityIn(
   bundles: readonly Bundle[],
   sessionOf: (bundle: Bundle) => Session | undefined,
 ): number | undefined {
-  const claim = bundles.findIndex(({ claimsTurn }) => claimsTurn);
-  if (claim >= 0) return claim;
-  let turn: number | undefined;
+  const requested = bundles.findIndex(({ claimsTurn }) => claimsTurn);
+  if (requested >= 0) return requested;
+  let priorityIndex: number | undefined;
   let oldest = Infinity;
   const seen = new Set<number>();
   for (const [index, bundle] of bundles.entries()) {
@@ -52,33 +56,33 @@ export function turnIn(
     if (session?.deferral === undefined || seen.has(session.position)) continue;
     // Only a session's first bundle counts, because it could use up the request ids of a later one.
     seen.add(session.position);
-    if (session.deferral.sinceSeq >= oldest || !canTakeTurn(session, bundle)) continue;
+    if (session.deferral.sinceSeq >= oldest || !canTakePriority(session, bundle)) continue;
     oldest = session.deferral.sinceSeq;
-    turn = index;
+    priorityIndex = index;
   }
-  return turn;
+  return priorityIndex;
 }
 
 export class SlotWork {
-  readonly #turn: number | undefined;
+  readonly #priorityIndex: number | undefined;
   readonly #meter: Meter;
   readonly #allowance: number;
-  #reserveOfTurn: number;
+  #priorityReserve: number;
   #commonReserve: number;
 
   /** With `sharers`, that many operations divide a minor share if it gives each more than the usual allowance. */
-  constructor(meter: Meter, turn: number | undefined, sharers: number = Infinity) {
-    this.#turn = turn;
+  constructor(meter: Meter, priorityIndex: number | undefined, sharers: number = Infinity) {
+    this.#priorityIndex = priorityIndex;
     const { workMax } = meter;
     this.#meter = meter;
     this.#allowance = Math.floor(workMax / Math.min(ALLOWANCES_PER_BUDGET, sharers / MINOR_SHARE));
-    this.#reserveOfTurn = workMax;
-    this.#commonReserve = turn === undefined ? workMax : Math.floor(workMax * MINOR_SHARE);
+    this.#priorityReserve = workMax;
+    this.#commonReserve = priorityIndex === undefined ? workMax : Math.floor(workMax * MINOR_SHARE);
   }
 
   /** Sets the meter for the next operation of the bundle at this index. */
   begin(index: number): void {
-    const reserve = index === this.#turn ? this.#reserveOfTurn : this.#commonReserve;
+    const reserve = index === this.#priorityIndex ? this.#priorityReserve : this.#commonReserve;
     this.#meter.begin(Math.min(this.#meter.workMax, this.#allowance + reserve));
   }
 
@@ -86,13 +90,13 @@ export class SlotWork {
   end(index: number): void {
     const drawn = Math.min(this.#meter.used, this.#meter.limit) - this.#allowance;
     if (drawn <= 0) return;
-    if (index === this.#turn) this.#reserveOfTurn -= drawn;
+    if (index === this.#priorityIndex) this.#priorityReserve -= drawn;
     else this.#commonReserve -= drawn;
   }
 }
 
-/** Returns whether the bundle is sure to use up a turn. Any other could take the turn again in every slot. */
-const canTakeTurn = (session: Session, bundle: Bundle): boolean =>
+/** Returns whether the bundle is sure to use up its priority. Any other could take it again in every slot. */
+const canTakePriority = (session: Session, bundle: Bundle): boolean =>
   !predatesDeferral(session, bundle) &&
   ridState(session, bundle.ridFirst) === "new" &&
   (!bundle.fifo || bundle.ackLow === bundle.ridFirst - 1);

@@ -7,7 +7,7 @@
  *    executed it.
  */
 import type { AppClient, Submitted } from "@narses/client";
-import { mustClaim, withSortedFields } from "@narses/client/internal";
+import { needsPriority, withSortedFields } from "@narses/client/internal";
 import { NarsesError, requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR, toHex, type Receipt } from "@narses/core";
 import { KEYS_FULL } from "@narses/core/internal";
 import { sha256 } from "@narses/crypto";
@@ -157,7 +157,7 @@ export class KeyedSubmits {
       const { epochs, key } = this.#connection;
       const ids = { session: session.number, ridFirst: requestId(rid), ackLow: oldest - 1 };
       const { cluster, codec } = epochs.current;
-      const claimsTurn = mustClaim(cluster, deferrals);
+      const claimsTurn = needsPriority(cluster, deferrals);
       const { bytes } = codec.makeBundle({ ...ids, key, claimsTurn, operations: [{ kind: "apply", payload }] });
       const signed = { bundle: Buffer.from(bytes).toString("base64"), since: session.seq };
       await store(signed);

@@ -2,7 +2,7 @@
  * Holds a primary to the limits that a correct one obeys:
  * - A batch has at most `batchOperationsMax` operations and `batchBytesMax` bytes.
  * - A batch is empty only for a heartbeat, or for work that is due. suspicion.ts limits the rate of heartbeats.
- * - A batch holds no bundle twice, and at most one claim of a turn.
+ * - A batch holds no bundle twice, and at most one priority request.
  * - A batch holds no session number above 2^53 − 1 before any can open a session.
  * - At most `pipelineDepth` slots are proposed and not executed.
  *
@@ -11,7 +11,7 @@
  */
 import type { Batch, SeqNum } from "@narses/core";
 import { fitsSlot, hasVersion2 } from "@narses/core/internal";
-import { isClaim } from "./claims.ts";
+import { isPriorityRequest } from "./priority-requests.ts";
 import { isDueAt } from "./application-timers.ts";
 import type { Replica } from "../state/state.ts";
 
@@ -30,9 +30,9 @@ export function checkBatch(r: Replica, batch: Batch, seq: SeqNum): string | unde
   if (operations > p.batchOperationsMax) return `${operations} operations, at most ${p.batchOperationsMax}`;
   if (batch.bytes.length > p.batchBytesMax + BATCH_OVERHEAD_BYTES)
     return `${batch.bytes.length} bytes, at most ${p.batchBytesMax}`;
-  const claims = batch.bundles.filter(isClaim).length;
-  const claimsMax = hasVersion2(p) ? 1 : 0;
-  if (claims > claimsMax) return `${claims} bundles claim a turn, at most ${claimsMax}`;
+  const priorityRequests = batch.bundles.filter(isPriorityRequest).length;
+  const priorityMax = hasVersion2(p) ? 1 : 0;
+  if (priorityRequests > priorityMax) return `${priorityRequests} priority requests, at most ${priorityMax}`;
   if (!batch.bundles.every(({ session }) => fitsSlot(session, seq)))
     return "a session number is too high for this slot";
   // Replicas of earlier releases accept the following batches, and must not be left alone in a view.

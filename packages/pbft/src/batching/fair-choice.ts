@@ -5,31 +5,34 @@ import type { Amount } from "../state/types.ts";
 import type { Replica } from "../state/state.ts";
 import { amountOf, batchGoal, isBelow } from "./batch-size.ts";
 
-/** The share of a batch that the lightest clients get ahead of their turn. */
+/** The share of a batch that the lightest clients get ahead of the others. */
 const LIGHT_SHARE = 1 / 8;
 
 /** Returns whether the whole queue fits into one batch. */
 export const fitsOne = ({ queue, config: { parameters: p } }: Replica): boolean =>
   queue.operations <= p.batchOperationsMax && queue.bytes <= p.batchBytesMax;
 
-const withoutClaims = (bundles: readonly Bundle[]): readonly Bundle[] =>
+const withoutPriorityRequests = (bundles: readonly Bundle[]): readonly Bundle[] =>
   bundles.filter(({ claimsTurn }) => claimsTurn !== true);
 
 /**
  * When not all bundles fit, the oldest comes first, so that nobody starves. The lightest clients follow. Then the
- * clients take turns in the order of their oldest bundles, so a busy client cannot crowd out the others. The oldest claim
- * of a turn joins them, and takes nobody's place in that order.
+ * clients take turns in the order of their oldest bundles, so a busy client cannot crowd out the others. The oldest
+ * priority request joins them, and takes nobody's place in that order.
  */
 export function pick(r: Replica): readonly Bundle[] {
   const all = [...r.queue.bundles.values()].map(({ bundle }) => bundle);
-  const claim = all.find(({ claimsTurn }) => claimsTurn);
-  const queue = claim === undefined ? all : withoutClaims(all);
-  const eligible = claim === undefined ? all : all.filter((bundle) => bundle.claimsTurn !== true || bundle === claim);
+  const priorityRequest = all.find(({ claimsTurn }) => claimsTurn);
+  const queue = priorityRequest === undefined ? all : withoutPriorityRequests(all);
+  const eligible =
+    priorityRequest === undefined
+      ? all
+      : all.filter((bundle) => bundle.claimsTurn !== true || bundle === priorityRequest);
   const goal = batchGoal(r);
   if (fitsOne(r) && isBelow(amountOf(r, eligible), goal)) return eligible;
   const { batchBytesMax, batchOperationsMax } = r.config.parameters;
   const turns = inTurns(queue);
-  const oldest = eligible.filter((bundle) => bundle === claim || bundle === queue[0]);
+  const oldest = eligible.filter((bundle) => bundle === priorityRequest || bundle === queue[0]);
   const leading = [...oldest, ...lightest(r, turns[0]?.slice(1) ?? [], goal)];
   const picked: Bundle[] = [];
   const amount = { operations: 0, bytes: 0 };

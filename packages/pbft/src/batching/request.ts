@@ -24,8 +24,8 @@ export function onRequest(r: Replica, bundle: Bundle): void {
 /** Removes a bundle that was executed, or that has nothing left to execute. */
 export function forget(r: Replica, digest: Digest): void {
   r.waiting.delete(digest);
-  r.claims.urgent.delete(digest);
-  r.claims.line.delete(digest);
+  r.priorityRequests.urgent.delete(digest);
+  r.priorityRequests.line.delete(digest);
   dequeue(r, digest);
 }
 
@@ -47,7 +47,7 @@ function dequeue({ queue }: Replica, digest: Digest): void {
  * Restarts the timers of all waiting bundles on entering a view. The new primary is responsible for them from now on.
  */
 export function restartWaiting(r: Replica): void {
-  returnClaims(r);
+  returnPriorityRequests(r);
   for (const waiting of r.waiting.values()) {
     waiting.sinceTick = r.tick;
     waiting.wasRelayed = false;
@@ -58,9 +58,12 @@ export function restartWaiting(r: Replica): void {
   if (isPrimary(r)) for (const slot of r.slots.values()) dequeueProposed(r, slot);
 }
 
-/** Puts the waiting claims back at the front of their line. A former primary has several, and a backup may time one. */
-function returnClaims(r: Replica): void {
-  const { urgent, relayed } = r.claims;
+/**
+ * Puts the waiting priority requests back at the front of their line. A former primary has several, and a backup may
+ * time one.
+ */
+function returnPriorityRequests(r: Replica): void {
+  const { urgent, relayed } = r.priorityRequests;
   const returned = [...r.waiting.values()].map(({ bundle }) => bundle).filter(({ claimsTurn }) => claimsTurn);
   for (const bundle of returned) {
     forget(r, bundle.digest);

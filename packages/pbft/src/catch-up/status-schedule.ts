@@ -4,7 +4,7 @@
  */
 import type { ReplicaId } from "@narses/core";
 import { replicaId, TICK_MS } from "@narses/core";
-import { claimsInLine } from "../batching/claims.ts";
+import { priorityRequestsInLine } from "../batching/priority-requests.ts";
 import { isLinear } from "../linear/collector.ts";
 import { sendStatus } from "../position.ts";
 import { isCompact, isPrimary, lacksBase, n, type Replica, weak } from "../state/state.ts";
@@ -45,7 +45,7 @@ function isOutstanding(r: Replica): boolean {
     lacksBase(r) ||
     r.watch.complaint !== undefined ||
     r.silence?.cause === "amnesia" ||
-    r.waiting.size + claimsInLine(r) > 0 ||
+    r.waiting.size + priorityRequestsInLine(r) > 0 ||
     r.stableKnown.seq > r.stable.seq ||
     r.ownRoots.size > 0
   )

@@ -77,7 +77,7 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
     nextSeq: seqNum(executed + 1),
     waiting: new Map(),
     queue: { bundles: new Map(), operations: 0, bytes: 0 },
-    claims: { urgent: new Map(), line: new Map(), served: new Map(), relayed: new Map() },
+    priorityRequests: { urgent: new Map(), line: new Map(), served: new Map(), relayed: new Map() },
     due: undefined,
     watch: freshWatch({ tick: 0, view: firstView(config), stable: base.seq, settled: seqNum(0) }),
     terms: [],

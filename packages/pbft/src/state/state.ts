@@ -22,7 +22,7 @@ import type {
 } from "@narses/core";
 import { primaryOf, rejection, seqNum, view } from "@narses/core";
 import type {
-  Claims,
+  PriorityRequests,
   Due,
   Grounds,
   Leaving,
@@ -122,7 +122,7 @@ export interface Replica extends Synchroniser {
   readonly waiting: Map<Digest, Waiting>;
   /** The bundles in `waiting` that this replica has not proposed in the current view, in the same order. */
   readonly queue: Queue;
-  readonly claims: Claims;
+  readonly priorityRequests: PriorityRequests;
   /** The application's next deadline, or undefined if it has none. */
   due: Due | undefined;
   /** What this replica has observed about the primary of the current view. */

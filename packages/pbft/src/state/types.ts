@@ -107,14 +107,16 @@ export interface Waiting {
   wasRelayed: boolean;
 }
 
-/** The claims of a turn that are not in `waiting` yet (see claims.ts). */
-export interface Claims {
-  /** Approved reconfigurations, and the claims that a view change has returned. They go before the `line`. */
+/** The priority requests that are not in `waiting` yet (see priority-requests.ts). */
+export interface PriorityRequests {
+  /**
+   * Approved reconfigurations, and the priority requests that a view change has returned. They go before the `line`.
+   */
   readonly urgent: Map<Digest, Bundle>;
   readonly line: Map<Digest, Bundle>;
-  /** The last claim that has left the line on behalf of each replica, including this one. */
+  /** The last priority request that has left the line on behalf of each replica, including this one. */
   readonly served: Map<ReplicaId, Digest>;
-  /** At the primary, the last claim that each backup has relayed. */
+  /** At the primary, the last priority request that each backup has relayed. */
   readonly relayed: Map<ReplicaId, Digest>;
 }
 

@@ -15,7 +15,7 @@ import {
 } from "../support/helpers.ts";
 import { A, backup, beginningOf, executeTo, only, upTo, WIDE_WINDOW } from "../support/steps.ts";
 
-const claim = (name: string) => ({ ...bundle(name), claimsTurn: true });
+const priorityRequest = (name: string) => ({ ...bundle(name), claimsTurn: true });
 const propose = (b: Bench, last: number) => upTo(last).flatMap((seq) => b.from(0, prePrepare(0, seq, A)));
 const votedFor = (effects: ReturnType<Bench["tick"]>) => only("vote", effects).map(({ vote }) => vote.seq);
 
@@ -25,9 +25,9 @@ describe("a batch", () => {
     [
       ["holds a bundle twice", [bundle("a"), bundle("a")], 2, false],
       ["holds a bundle twice", [bundle("a"), bundle("a")], 1, true],
-      ["has two claims", [claim("a"), claim("b")], 2, false],
-      ["has one claim", [claim("a"), bundle("b")], 2, true],
-      ["has one claim", [claim("a")], 1, false],
+      ["has two priority requests", [priorityRequest("a"), priorityRequest("b")], 2, false],
+      ["has one priority request", [priorityRequest("a"), bundle("b")], 2, true],
+      ["has one priority request", [priorityRequest("a")], 1, false],
       ["has a byte too many", [bundle("a", 1, HALF), bundle("b", 1, HALF + 1)], 2, false],
       ["has a session number of 53 bits", [{ ...bundle("a"), session: 2 ** 53 - 1 }], 1, true],
       ["has a session number of 54 bits in an early slot", [{ ...bundle("a"), session: 2 ** 53 }], 1, false],

@@ -30,7 +30,7 @@ import type { Parties, Standing } from "../access/parties.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import type { Probe } from "../telemetry/probe.ts";
-import { claimRefusal } from "./claim-room.ts";
+import { priorityRefusal } from "./priority-room.ts";
 import type { BundleSource, PendingBundles } from "./pending.ts";
 import type { Verifier } from "./verify.ts";
 import type { Halt } from "../base/halt.ts";
@@ -60,8 +60,8 @@ export interface AdmissionOptions {
   readonly halted: () => Halt | undefined;
   /** Absent unless the cluster admits by party. */
   readonly parties?: Pick<Parties, "of"> | undefined;
-  /** Absent if the cluster accepts no claims of a turn. */
-  readonly claims?: { readonly wouldReconfigure: (operation: Operation) => boolean } | undefined;
+  /** Absent if the cluster accepts no priority requests. */
+  readonly priority?: { readonly wouldReconfigure: (operation: Operation) => boolean } | undefined;
 }
 
 export interface AdmissionControl {
@@ -116,10 +116,10 @@ class Gate implements AdmissionControl {
   relayed(from: ReplicaId, bundle: Bundle): Rejection | undefined {
     const judged = this.#judge(bundle, from);
     if (judged === undefined) {
-      const full = this.#claimRefusal(bundle, from);
+      const full = this.#priorityRefusal(bundle, from);
       return full === undefined ? undefined : rejection("QUEUE_FULL", `relayed bundle ${bundle.digest}: ${full}`);
     }
-    // The engine must learn which of the pending claims the backup waits for.
+    // The engine must learn which of the pending priority requests the backup waits for.
     if (judged.type === "waiting" && bundle.claimsTurn === true) return undefined;
     if (judged.type === "refused") {
       return rejection(
@@ -173,7 +173,7 @@ class Gate implements AdmissionControl {
     const judged = this.#judge(bundle, from.source);
     if (judged === undefined) {
       if (standing !== undefined && standing.party === undefined) return withoutParty(standing);
-      const full = this.#claimRefusal(bundle, from.source);
+      const full = this.#priorityRefusal(bundle, from.source);
       return full === undefined
         ? this.#order(from, bundle)
         : this.#orderIfUrgent(from, bundle, refused("OVERLOADED", full));
@@ -182,19 +182,19 @@ class Gate implements AdmissionControl {
     // Anybody can copy a valid bundle from a block, so a known bundle does not prove who owns the connection.
     connections.attach(connection, bundle.client, "repeated");
     // A faulty replica could relay a reconfiguration first, which puts it at the end of the line.
-    const wasRelayed = typeof pending.claims.get(bundle.digest)?.source === "number";
+    const wasRelayed = typeof pending.priorityRequests.get(bundle.digest)?.source === "number";
     return wasRelayed ? this.#orderIfUrgent(from, bundle, judged) : judged;
   }
 
   #order({ connection, source }: Sender, bundle: Bundle, unlessUrgent?: Admission): Admission {
-    const { connections, verifier, claims } = this.#options;
+    const { connections, verifier, priority } = this.#options;
     const verified = verifier.bundle(bundle);
     if (!verified.ok) {
       connections.offence(connection);
       return refused(verified.rejection.code, verified.rejection.detail);
     }
-    const change = this.#claimedChange(bundle);
-    const isUrgent = change !== undefined && claims?.wouldReconfigure(change) === true;
+    const change = this.#priorityChange(bundle);
+    const isUrgent = change !== undefined && priority?.wouldReconfigure(change) === true;
     if (!isUrgent && unlessUrgent !== undefined) {
       connections.offence(connection); // The client could otherwise have this bundle judged again and again.
       return unlessUrgent;
@@ -206,18 +206,18 @@ class Gate implements AdmissionControl {
   }
 
   #orderIfUrgent(from: Sender, bundle: Bundle, otherwise: Admission): Admission {
-    return this.#claimedChange(bundle) === undefined ? otherwise : this.#order(from, bundle, otherwise);
+    return this.#priorityChange(bundle) === undefined ? otherwise : this.#order(from, bundle, otherwise);
   }
 
-  #claimRefusal(bundle: Bundle, source: BundleSource): string | undefined {
+  #priorityRefusal(bundle: Bundle, source: BundleSource): string | undefined {
     const { pending, parameters } = this.#options;
     return bundle.claimsTurn === true
-      ? claimRefusal([...pending.claims.values()], bundle, source, parameters)
+      ? priorityRefusal([...pending.priorityRequests.values()], bundle, source, parameters)
       : undefined;
   }
 
-  /** Returns the reconfiguration with which a claim begins, if ordering the bundle executes it. */
-  #claimedChange(bundle: Bundle): Operation | undefined {
+  /** Returns the reconfiguration with which a priority request begins, if ordering the bundle executes it. */
+  #priorityChange(bundle: Bundle): Operation | undefined {
     const { claimsTurn, fifo, ackLow, ridFirst } = bundle;
     if (claimsTurn !== true) return undefined;
     const access = this.#session(bundle);
@@ -266,8 +266,8 @@ class Gate implements AdmissionControl {
         }
       }
     }
-    if (bundle.claimsTurn === true && this.#options.claims === undefined)
-      return refused("REQUEST_INVALID", "only a PBFT cluster with executionVersion 2 lets a bundle claim a turn");
+    if (bundle.claimsTurn === true && this.#options.priority === undefined)
+      return refused("REQUEST_INVALID", "only a PBFT cluster with executionVersion 2 accepts a priority request");
     const full = pending.refusalReason(bundle, source);
     return full === undefined ? undefined : refused("OVERLOADED", full);
   }

@@ -11,7 +11,7 @@ import { PENDING_BUNDLES_PER_CLIENT_MAX, PENDING_BYTES_MAX, PENDING_BYTES_PER_CL
 /** The origin of a bundle: a client connection, or the replica that relayed it. A party's connections count as one. */
 export type BundleSource = ClientConnection | ReplicaId | string;
 
-export interface HeldClaim {
+export interface HeldPriorityRequest {
   readonly bundle: Bundle;
   readonly source: BundleSource;
 }
@@ -28,8 +28,10 @@ export class PendingBundles {
   readonly #nowMs: () => number;
   readonly #byDigest = new Map<Digest, Bundle>();
   readonly #byClient = new Map<ClientId, Map<Digest, Bundle>>();
-  readonly #claims = new Map<Digest, HeldClaim>();
-  /** The arrival time of each bundle, in order of arrival. A claim has none, because a long line is no fault. */
+  readonly #priorityRequests = new Map<Digest, HeldPriorityRequest>();
+  /**
+   * The arrival time of each bundle, in order of arrival. A priority request has none, because a long line is no fault.
+   */
   readonly #sinceMs = new Map<Digest, number>();
   /** The bundles that may be waiting for their payer's share. */
   readonly #excused = new Set<Digest>();
@@ -53,9 +55,9 @@ export class PendingBundles {
     return this.#bytes;
   }
 
-  /** The pending bundles that claim a turn. */
-  get claims(): ReadonlyMap<Digest, HeldClaim> {
-    return this.#claims;
+  /** The pending bundles that are priority requests. */
+  get priorityRequests(): ReadonlyMap<Digest, HeldPriorityRequest> {
+    return this.#priorityRequests;
   }
 
   /**
@@ -144,7 +146,7 @@ export class PendingBundles {
   add(bundle: Bundle, source: BundleSource): void {
     if (this.has(bundle.digest)) return;
     this.#byDigest.set(bundle.digest, bundle);
-    if (bundle.claimsTurn === true) this.#claims.set(bundle.digest, { bundle, source });
+    if (bundle.claimsTurn === true) this.#priorityRequests.set(bundle.digest, { bundle, source });
     else this.#sinceMs.set(bundle.digest, this.#nowMs());
     let own = this.#byClient.get(bundle.client);
     if (own === undefined) this.#byClient.set(bundle.client, (own = new Map()));
@@ -162,7 +164,7 @@ export class PendingBundles {
     if (bundle === undefined) return;
     this.#byDigest.delete(digest);
     this.#sinceMs.delete(digest);
-    this.#claims.delete(digest);
+    this.#priorityRequests.delete(digest);
     this.#excused.delete(digest);
     const own = this.#byClient.get(bundle.client);
     own?.delete(digest);

@@ -1,7 +1,7 @@
 /** Creates the replica's executor. With fast reads, it also remembers which keys the recent slots wrote. */
 import type { Epochs } from "@narses/client";
 import type { ClusterConfig, Digest, Hasher, Logger, StateMachine, StateStore } from "@narses/core";
-import { acceptsClaims } from "@narses/core/internal";
+import { acceptsPriorityRequests } from "@narses/core/internal";
 import { createExecutor, DecodedSessions, type Executor, type Head, type Intercept } from "@narses/execution";
 import { wouldReconfigure, type EpochRules } from "@narses/execution/internal";
 import type { AdmissionOptions } from "../intake/admission.ts";
@@ -32,9 +32,9 @@ function rulesOf({ cluster, clusterId, epochs }: Parts): EpochRules | undefined 
   return start && { cluster, clusterId, start };
 }
 
-/** Returns what admission needs to judge claims of a turn, or undefined if the cluster accepts none. */
-export function claimsOf(parts: Parts, executor: Executor): AdmissionOptions["claims"] {
-  if (!acceptsClaims(parts.cluster)) return undefined;
+/** Returns what admission needs to judge priority requests, or undefined if the cluster accepts none. */
+export function priorityChecksOf(parts: Parts, executor: Executor): AdmissionOptions["priority"] {
+  if (!acceptsPriorityRequests(parts.cluster)) return undefined;
   const rules = rulesOf(parts);
   return {
     wouldReconfigure: (operation) =>

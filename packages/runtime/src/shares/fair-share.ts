@@ -20,8 +20,8 @@ const SHORT_MS = 25;
 const FREE_MS = 1;
 /** Nothing is held unless two payers have had bundles within this time. A long bundle is remembered as long. */
 const RECENT_MS = 60_000;
-/** These five are in request timeouts. A claim of a turn is predicted to use a whole budget of work. */
-const CLAIM = 0.25;
+/** These five are in request timeouts. A priority request is predicted to use a whole budget of work. */
+const PRIORITY_REQUEST = 0.25;
 const PREDICTION_MAX = 0.5;
 const DEBT_MAX = 2;
 const OVERDUE = 1;
@@ -100,7 +100,7 @@ export class FairShare {
   #lastPayer: string | undefined;
   #sharedMs = -Infinity;
   #nextOverdueMs = 0;
-  #overdueClaimMs = -Infinity;
+  #overduePriorityMs = -Infinity;
   #delayedMs = -Infinity;
   #waitingWithoutDebt = 0;
 
@@ -257,7 +257,7 @@ export class FairShare {
   }
 
   #predict(account: Account, bundle: Bundle): number {
-    const leastMs = bundle.claimsTurn === true ? CLAIM * this.#timeoutMs : 0;
+    const leastMs = bundle.claimsTurn === true ? PRIORITY_REQUEST * this.#timeoutMs : 0;
     return Math.min(
       Math.max(leastMs, account.predict(bundle)),
       Math.max(PREDICTION_MAX * this.#timeoutMs, SHORT_MS + 1),
@@ -283,7 +283,7 @@ export class FairShare {
       const ticket = this.#fairest();
       inputs.push(this.#pass(ticket, "heavy"));
       // The bundles of a turn share a block, whose budget would defer a second one of this size.
-      if (ticket.chargedMs > (CLAIM * this.#timeoutMs) / 2) break;
+      if (ticket.chargedMs > (PRIORITY_REQUEST * this.#timeoutMs) / 2) break;
     }
     return inputs;
   }
@@ -297,36 +297,39 @@ export class FairShare {
   /**
    * Passes one bundle of each payer that has not been served for a request timeout. However many keys are in debt, a
    * modest client then waits little longer than without shares. These bundles share a block, so its budget bounds
-   * their work, and the cheapest go first. Each claim takes a block of its own, so only one passes, and only after a
-   * long wait. After as long, a relayed bundle overtakes its payer's line, before a backup takes the wait for starvation.
+   * their work, and the cheapest go first. Each priority request takes a block of its own, so only one passes, and only
+   * after a long wait. After as long, a relayed bundle overtakes its payer's line, before a backup takes the wait for
+   * starvation.
    */
   #releaseOverdue(): readonly Input[] {
     if (this.#atMs < this.#nextOverdueMs) return [];
     const hasWaited = (sinceMs: number, timeouts: number): boolean =>
       this.#atMs - sinceMs >= timeouts * this.#timeoutMs;
-    const isClaim = ({ bundle }: Ticket): boolean => bundle.claimsTurn === true;
+    const isPriorityRequest = ({ bundle }: Ticket): boolean => bundle.claimsTurn === true;
     const lines = [...this.#lines.values()];
     const old = lines
       .flatMap(({ tickets }) => [...tickets].filter(({ sinceMs }) => hasWaited(sinceMs, LONG_OVERDUE)))
       .sort((a, b) => Number(b.isRelayed) - Number(a.isRelayed) || a.sinceMs - b.sinceMs);
     const firsts = lines
       .filter(({ servedMs }) => hasWaited(servedMs, OVERDUE))
-      .flatMap(({ tickets }) => [...tickets].find((ticket) => !isClaim(ticket)) ?? [])
+      .flatMap(({ tickets }) => [...tickets].find((ticket) => !isPriorityRequest(ticket)) ?? [])
       .sort((a, b) => this.#predict(a.account, a.bundle) - this.#predict(b.account, b.bundle));
-    const relayed = old.filter((ticket) => ticket.isRelayed && !isClaim(ticket));
-    const claim = hasWaited(this.#overdueClaimMs, LONG_OVERDUE / 2) ? old.find(isClaim) : undefined;
-    if (claim !== undefined) this.#overdueClaimMs = this.#atMs;
+    const relayed = old.filter((ticket) => ticket.isRelayed && !isPriorityRequest(ticket));
+    const priorityRequest = hasWaited(this.#overduePriorityMs, LONG_OVERDUE / 2)
+      ? old.find(isPriorityRequest)
+      : undefined;
+    if (priorityRequest !== undefined) this.#overduePriorityMs = this.#atMs;
     const inputs: Input[] = [];
     let operations = 0;
     // One of each kind comes first, so that no kind can crowd out another.
-    for (const ticket of new Set([firsts[0], relayed[0], claim, ...firsts, ...relayed])) {
+    for (const ticket of new Set([firsts[0], relayed[0], priorityRequest, ...firsts, ...relayed])) {
       if (ticket === undefined) continue;
       if (operations >= OVERDUE_OPERATIONS_MAX) break;
       operations += ticket.bundle.operationCount;
       inputs.push(this.#pass(ticket, "overdue"));
     }
     this.#nextOverdueMs =
-      this.#atMs + (inputs.length > (claim === undefined ? 0 : 1) ? OVERDUE * this.#timeoutMs : TICK_MS);
+      this.#atMs + (inputs.length > (priorityRequest === undefined ? 0 : 1) ? OVERDUE * this.#timeoutMs : TICK_MS);
     return inputs;
   }
 

@@ -11,7 +11,7 @@ import { createAdmission, type AdmissionControl } from "../intake/admission.ts";
 import { PendingBundles } from "../intake/pending.ts";
 import { createCheckpointSigner } from "../loop/checkpoint-signer.ts";
 import { createExecution, type Execution } from "../loop/execution-queue.ts";
-import { claimsOf, executorOf } from "../reads/executor-with-writes.ts";
+import { priorityChecksOf, executorOf } from "../reads/executor-with-writes.ts";
 import { createReads, type Reads } from "../reads/reads.ts";
 import { createAnswers, type Answers } from "./answers.ts";
 import { ClientConnections } from "../replies/client-connections.ts";
@@ -78,7 +78,7 @@ export function createExecuting(ordering: Ordering): Executing {
     executedSeq,
     halted: () => halt.current,
     parties: ownParties,
-    claims: claimsOf(parts, executor),
+    priority: priorityChecksOf(parts, executor),
   });
   const { send } = ordering;
   const forks = new ForkWatch({

@@ -126,7 +126,7 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
     only: BYZANTINE,
     job: { units: 700 },
     begin: (replica, world) =>
-      packHostile(replica, world, { invalidChange: true, replays: true, sessions: 100, claims: "instead" }),
+      packHostile(replica, world, { invalidChange: true, replays: true, sessions: 100, priority: "instead" }),
   },
   "late-certificates": {
     title: `The primary sends its certificates ${LATE_MS} ms late`,

@@ -4,7 +4,7 @@ import { Violation } from "../base/violation.ts";
 import { DRAWN_DISTANCES } from "../links/distances.ts";
 import type { Fault } from "./faults.ts";
 import { measureService, type Experiment } from "./measure.ts";
-import { floodWithClaims, packHostile, type Packing } from "./packer.ts";
+import { floodWithPriorityRequests, packHostile, type Packing } from "./packer.ts";
 import type { Load } from "./setting.ts";
 
 const VICTIMS: readonly Load[] = [
@@ -23,12 +23,12 @@ export const packingFault = (packing: Packing): Fault => ({
 export const floodFault = (keys: number): Fault => ({
   strikes: "all",
   begin: (replica, world, all) => {
-    if (replica.id === 0) floodWithClaims(world, all, keys);
+    if (replica.id === 0) floodWithPriorityRequests(world, all, keys);
   },
 });
 
 function drawPacking(random: Random): Packing {
-  const claims = random.pick([undefined, "beside", "beside", "instead"] as const);
+  const priority = random.pick([undefined, "beside", "beside", "instead"] as const);
   const depth = random.chance(0.1) ? random.int(9, 120) : undefined;
   // The largest batches cost the simulator much time, so they are rare, and never come many at once.
   const isLarge = depth === undefined && random.chance(0.04);
@@ -39,7 +39,7 @@ function drawPacking(random: Random): Packing {
     sessions: isLarge && !hasRepeats ? 1_990 : random.pick([0, 1, 8, 40]),
     censors: !isLarge && random.chance(0.05),
     shuffles: random.chance(0.3),
-    ...(claims !== undefined && { claims }),
+    ...(priority !== undefined && { priority }),
     ...(depth !== undefined && { depth }),
     ...(hasRepeats && { repeats: { count: 600, areCopies: random.chance(0.5) } }),
   };

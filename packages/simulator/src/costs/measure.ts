@@ -17,7 +17,7 @@ export interface Experiment extends Setting {
   readonly measuredSeconds?: number;
   /**
    * If it is set, the run goes on until the first group's operations are answered, under the oracle `wait`. It counts
-   * the blocks that may rightly go first, such as the claims of other clients.
+   * the blocks that may rightly go first, such as the priority requests of other clients.
    */
   readonly blocksAhead?: number;
 }

@@ -1,6 +1,6 @@
 /** A primary that packs its batches against its clients, from its own keys, from old bundles and in any order. */
 import type { Bundle, ClientId, Operation } from "@narses/core";
-import { acceptsClaims } from "@narses/core/internal";
+import { acceptsPriorityRequests } from "@narses/core/internal";
 import { encodePayload } from "@narses/wire";
 import { HostileKeys, jobOf } from "./hostile-keys.ts";
 import type { CostReplica } from "./replica.ts";
@@ -13,8 +13,10 @@ export interface Packing {
   readonly replays?: boolean;
   /** This many sessions of the primary need a whole budget in each batch. */
   readonly sessions?: number;
-  /** The primary claims the turn itself: where no client does, or instead of the clients, whose claims it drops. */
-  readonly claims?: "beside" | "instead";
+  /**
+   * The primary sends a priority request itself: where no client does, or instead of the clients, whose own it drops.
+   */
+  readonly priority?: "beside" | "instead";
   /** Each batch repeats this many bundles with large kept results. They are copies of one, or all different. */
   readonly repeats?: { readonly count: number; readonly areCopies: boolean };
   /** The primary proposes this many blocks at once. */
@@ -35,7 +37,7 @@ const KEPT_BYTES = 32_000;
 const PROMPT_US = 200_000;
 
 function packerOf(world: CostWorld, keys: HostileKeys, packing: Packing): CostReplica["pack"] {
-  const { invalidChange, replays, sessions = 0, claims, repeats, censors, shuffles } = packing;
+  const { invalidChange, replays, sessions = 0, priority, repeats, censors, shuffles } = packing;
   const { workMax = 0, batchOperationsMax } = world.cluster.parameters;
   const whole = jobOf({ units: workMax - 200 });
   const random = world.random.split("packer");
@@ -44,16 +46,19 @@ function packerOf(world: CostWorld, keys: HostileKeys, packing: Packing): CostRe
   const kept = Array.from({ length: repeats?.areCopies === true ? 1 : (repeats?.count ?? 0) }, (_, i) => large(i));
   let batches = 0;
   return (picked) => {
-    const served = picked.filter(({ claimsTurn }) => censors !== true && (claims !== "instead" || claimsTurn !== true));
-    const mayClaim = claims !== undefined && acceptsClaims(world.cluster) && !served.some((one) => one.claimsTurn);
+    const served = picked.filter(
+      ({ claimsTurn }) => censors !== true && (priority !== "instead" || claimsTurn !== true),
+    );
+    const mayAskForPriority =
+      priority !== undefined && acceptsPriorityRequests(world.cluster) && !served.some((one) => one.claimsTurn);
     const old = replays === true ? [...firsts.values()].filter((bundle) => !served.includes(bundle)) : [];
     for (const bundle of served)
       if (!firsts.has(bundle.client) && bundle.claimsTurn !== true) firsts.set(bundle.client, bundle);
     // The large results must first be executed, a few hundred in each batch.
     const repeated = Array.from({ length: repeats?.count ?? 0 }, (_, i) => kept[i % kept.length] ?? []).flat();
     const own = [
-      ...(mayClaim ? [keys.sign("claim", whole, true)] : []),
-      // The second one is deferred, and uses up the rest of the reserve. Its key is new, so it never has the turn.
+      ...(mayAskForPriority ? [keys.sign("claim", whole, true)] : []),
+      // The second one is deferred, and uses up the rest of the reserve. Its key is new, so it never has priority.
       ...(invalidChange === true ? ["", batches].map((i) => keys.sign(`change ${i}`, INVALID_CHANGE)) : []),
       ...old,
       ...Array.from({ length: sessions }, (_, i) => keys.sign(`session ${i}`, whole)),
@@ -81,19 +86,19 @@ export function packHostile(replica: CostReplica, world: CostWorld, packing: Pac
 }
 
 /**
- * Lets this many keys claim turns without pause, each for a whole budget. Every key sends to replicas of its own choice,
- * so that their lines differ.
+ * Lets this many keys send priority requests without pause, each for a whole budget. Every key sends to replicas of its
+ * own choice, so that their lines differ.
  */
-export function floodWithClaims(world: CostWorld, replicas: readonly CostReplica[], count: number): void {
+export function floodWithPriorityRequests(world: CostWorld, replicas: readonly CostReplica[], count: number): void {
   const keys = new HostileKeys(world);
   const random = world.random.split("flood");
   const process = world.newProcess("flood");
   const whole = jobOf({ units: (world.cluster.parameters.workMax ?? 0) - 200 });
-  const claim = (key: number): void => {
+  const request = (key: number): void => {
     const bundle = keys.sign(`flood ${key}`, whole, true);
     for (const replica of random.chance(0.5) ? replicas : [random.pick(replicas)]) keys.deliver(replica, bundle);
-    // All keys together claim somewhat more than the cluster can serve.
-    process.after(random.exponential(200_000 * count), () => claim(key));
+    // All keys together ask for somewhat more than the cluster can serve.
+    process.after(random.exponential(200_000 * count), () => request(key));
   };
-  for (let key = 0; key < count; key++) claim(key);
+  for (let key = 0; key < count; key++) request(key);
 }

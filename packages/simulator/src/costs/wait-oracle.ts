@@ -6,7 +6,7 @@ import type { CostWorld } from "./world.ts";
 
 /** The three attempts of an operation, and the replacement of a primary, may take this many request timeouts. */
 const TIMEOUTS = 10;
-/** Each attempt may find two pipelines ahead of it, and a claim may be passed for two more. */
+/** Each attempt may find two pipelines ahead of it, and a priority request may be passed for two more. */
 const PIPELINES = 8;
 /** The fullest block of these runs takes less, so a longer time without a block counts as further blocks. */
 const BLOCK_MS_MAX = 2_000;

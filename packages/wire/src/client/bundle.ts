@@ -6,7 +6,7 @@
  *   [count u16] (kind u8, length u32) × count, the payloads one after the other, [signature 64]
  *
  * The kind is 1 (apply), 2 (query) or 3 (change). Every kind has 16 added in a `fifo` bundle, and 32 in a bundle
- * that claims a turn.
+ * that is a priority request.
  *
  * The payload of an `apply` with an idempotency key begins with 0xc1 and the 32 bytes of `Operation.idempotency`. No
  * msgpack value begins with that byte, so a cluster without such keys rejects the operation in every release.
@@ -39,8 +39,8 @@ import { TAG } from "../binary/tags.ts";
 /** The operation kinds in the order of their wire numbers, which start at 1. */
 const KINDS: readonly Operation["kind"][] = ["apply", "query", "change"];
 const FIFO = 16;
-const CLAIM = 32;
-const FLAGS = FIFO | CLAIM;
+const PRIORITY = 32;
+const FLAGS = FIFO | PRIORITY;
 const KEYED = 0xc1;
 const KEYED_PREFIX_BYTES = 1 + 2 * IDEMPOTENCY_HASH_BYTES;
 
@@ -159,7 +159,7 @@ export function readBundle(r: Reader, c: Context): Bundle {
     ridFirst: ridFirst as RequestId,
     ackLow,
     fifo: (flags & FIFO) !== 0,
-    claimsTurn: (flags & CLAIM) !== 0,
+    claimsTurn: (flags & PRIORITY) !== 0,
     operationCount: count,
     bytes,
   });
@@ -236,7 +236,7 @@ export function makeBundle(c: Context, parts: BundleParts): Bundle {
   w.u64(parts.ridFirst);
   w.u64(parts.ackLow);
   w.u16(operations.length);
-  const flags = (parts.fifo === true ? FIFO : 0) | (parts.claimsTurn === true ? CLAIM : 0);
+  const flags = (parts.fifo === true ? FIFO : 0) | (parts.claimsTurn === true ? PRIORITY : 0);
   for (const { kind, payload } of operations) {
     w.u8(KINDS.indexOf(kind) + 1 + flags);
     w.u32(payload.length);

@@ -37,7 +37,7 @@ const attempt = (rid: number, operation = job(9_000), more = {}) =>
 const ofPrimary = (rid: number, operation: Bundle["operations"][number], session = 0) =>
   tools.bundle([operation], { key: PRIMARY, session, ridFirst: rid, ackLow: rid - 1 });
 
-test("an invalid reconfiguration and an old bundle take a session's turn, but not the turn that it claims", () => {
+test("an invalid reconfiguration and an old bundle take a session's priority, but not that of its priority request", () => {
   const { codes } = replica();
   const old = attempt(1, job(1));
   codes(old);
@@ -50,7 +50,7 @@ test("an invalid reconfiguration and an old bundle take a session's turn, but no
   ]);
 });
 
-test("the first operation of a claim executes beside any other bundles, in any order", () => {
+test("the first operation of a priority request executes beside any other bundles, in any order", () => {
   const operation = fc.constantFrom(job(1), job(9_000), job(20_000), job(0, 250_000), INVALID_CHANGE);
   const others = fc.array(fc.array(fc.tuple(fc.nat(5), operation), { maxLength: 70 }), { minLength: 1, maxLength: 3 });
   const holds = fc.property(others, fc.nat(), fc.boolean(), (slots, place, fifo) => {
@@ -60,9 +60,9 @@ test("the first operation of a claim executes beside any other bundles, in any o
     let rid = 0;
     for (const [slot, drawn] of slots.entries()) {
       const batch = [old, ...drawn.map(([session, one]) => ofPrimary(++rid, one, session))];
-      const claim = attempt(slot + 2, job(7_900, 250_000), { fifo, claimsTurn: true });
+      const request = attempt(slot + 2, job(7_900, 250_000), { fifo, claimsTurn: true });
       const index = place % (batch.length + 1);
-      expect(codes(...batch.toSpliced(index, 0, claim))[index]).toEqual(["ok"]);
+      expect(codes(...batch.toSpliced(index, 0, request))[index]).toEqual(["ok"]);
     }
   });
   fc.assert(holds, { seed: 64, numRuns: 12 });
@@ -81,7 +81,7 @@ test.each([
     const copies = Array.from({ length: 1_999 }, () => old);
     const keyed = { ...job(0, 10_000), idempotency: new Uint8Array(32) };
     expect(codes(attempt(1, keyed), ...copies)[0]).toEqual([code]);
-    // The session now has the turn, and the key is still free.
+    // The session now has priority, and the key is still free.
     expect(codes(attempt(2, keyed), ...copies)[0]).toEqual([executionVersion === 2 ? "ok" : "IDEMPOTENCY_REPEATED"]);
     expect(codes(attempt(3, query([0, 10_000])), ...copies)[0]).toEqual([code]);
   },
