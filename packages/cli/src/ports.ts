@@ -24,7 +24,7 @@ const isFree = (port: number): Promise<boolean> =>
  * Reserves a port, and returns false if it is already reserved. Returns true where UDP is forbidden. The socket is
  * always added to `held`.
  */
-const claim = (port: number, held: Socket[]): Promise<boolean> =>
+const reserve = (port: number, held: Socket[]): Promise<boolean> =>
   new Promise((resolve) => {
     const socket = createSocket("udp4").unref();
     held.push(socket);
@@ -36,7 +36,7 @@ async function take(base: number, count: number): Promise<boolean> {
   const held: Socket[] = [];
   for (let port = base; port < base + count; port++) {
     // Reserve first. Probing binds the TCP port briefly, which could make its owner's `listen` fail.
-    if ((await claim(port, held)) && (await isFree(port))) continue;
+    if ((await reserve(port, held)) && (await isFree(port))) continue;
     for (const socket of held) socket.close();
     return false;
   }

@@ -114,7 +114,7 @@ export class ConnectedClient implements AppClient {
       closed: () => this.#closed,
       primary: () => this.#openSession().status().primary,
       onInvalid: (replica, problem) => this.#reject(replica, { code: "CERTIFICATE_INVALID", detail: problem }),
-      onAhead: (replica, epoch) => this.#follower.claims(replica, epoch),
+      onAhead: (replica, epoch) => this.#follower.onAhead(replica, epoch),
     });
     this.#follower = new Follower({
       epochs,
@@ -233,7 +233,7 @@ export class ConnectedClient implements AppClient {
     // Readers bound these calls themselves. A client that only follows learns of a new epoch from the answers.
     const answer = await this.#calls.ask(to, method, params, options);
     const { epoch } = (answer ?? {}) as { readonly epoch?: unknown };
-    if (typeof epoch === "number") this.#follower.claims(to, epoch);
+    if (typeof epoch === "number") this.#follower.onAhead(to, epoch);
     return answer;
   }
 
@@ -374,11 +374,11 @@ export class ConnectedClient implements AppClient {
     const params = { client: this.id, ...(session !== undefined && { session }) };
     const asked = this.#calls.ask(replica, "session", params, {});
     // A client that is denied access still follows the epochs, because they explain the denial.
-    asked.catch((error: unknown) => this.#follower.claims(replica, denialOf(error)?.epoch ?? 0));
+    asked.catch((error: unknown) => this.#follower.onAhead(replica, denialOf(error)?.epoch ?? 0));
     const answer = await asked;
     // Connections drop when an epoch ends, so the answer after a reconnection may announce a new epoch.
     const parsed = parseSessionAnswer(answer);
-    if (typeof parsed !== "string") this.#follower.claims(replica, parsed.epoch ?? 0);
+    if (typeof parsed !== "string") this.#follower.onAhead(replica, parsed.epoch ?? 0);
     return answer;
   }
 

@@ -12,9 +12,9 @@ function epochsInReceipt(membership: Membership, senders: readonly number[], ver
     const body: Outcome = { type: "outcome", epoch: cluster.epoch, sender, seq: seqNum(5), block: NULL_DIGEST };
     const unsigned = codec.unsigned(body);
     const outcome = codec.seal(body, unsigned, keyOf(`replica ${sender}`).sign(codec.signingInput(unsigned)));
-    tally.votes.set(sender, { claim: "claim", reply: { outcome, header: { seq: body.seq } } as Reply });
+    tally.votes.set(sender, { replyKey: "key", reply: { outcome, header: { seq: body.seq } } as Reply });
   }
-  return findQuorum(tally, "claim", membership, verified, () => undefined)?.outcomes.map(({ body }) => body.epoch);
+  return findQuorum(tally, "key", membership, verified, () => undefined)?.outcomes.map(({ body }) => body.epoch);
 }
 
 test("a receipt does not reuse an outcome that the client verified in an earlier epoch", () => {

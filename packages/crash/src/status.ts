@@ -45,7 +45,7 @@ export function statusOf(r: CrashReplica, details: EngineDetails): EngineStatus 
         timer: { name: "election", view, ticksLeft: Math.max(0, r.timerTick + electionTicks - r.tick) },
       }),
     ...(r.amnesia && { silence: { cause: "amnesia" as const, reason: amnesiaText(r) } }),
-    ...(r.role === "leader" && { peers: [...r.peers].map(([replica, peer]) => claimOf(r, replica, peer)) }),
+    ...(r.role === "leader" && { peers: [...r.peers].map(([replica, peer]) => progressOf(r, replica, peer)) }),
   };
 }
 
@@ -62,7 +62,7 @@ function slotOf(r: CrashReplica, details: EngineDetails, seq: SeqNum, digest: Di
 }
 
 /** Returns the leader's view of a follower. Its progress is the highest decided slot that it has acknowledged. */
-const claimOf = (r: CrashReplica, replica: ReplicaId, { match, voter, fetching }: CrashPeer): PeerClaim => ({
+const progressOf = (r: CrashReplica, replica: ReplicaId, { match, voter, fetching }: CrashPeer): PeerClaim => ({
   replica,
   executedSeq: match < r.commit ? match : r.commit,
   ...(!voter && !fetching && { mute: "amnesia" }),

@@ -65,7 +65,7 @@ export function onTickEnd(r: Replica): void {
 function isBehind(r: Replica): boolean {
   const marginSeq = r.executed + 2 * r.config.parameters.pipelineDepth;
   let ahead = 0;
-  for (const peer of r.peers.values()) if (peer.claimedExecuted > marginSeq) ahead++;
+  for (const peer of r.peers.values()) if (peer.reportedExecuted > marginSeq) ahead++;
   return ahead >= weak(r);
 }
 

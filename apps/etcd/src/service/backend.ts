@@ -92,8 +92,8 @@ export class Backend {
     }
   }
 
-  /** Like `readLocalInTurns`, on a state that has a claimed revision. It fails with COMPACTED if none is left. */
-  readClaimed<T>(call: Pick<Call, "answer">, revision: number, read: LongRead<T>): Promise<T> {
+  /** Like `readLocalInTurns`, on a state that has a pinned revision. It fails with COMPACTED if none is left. */
+  readPinned<T>(call: Pick<Call, "answer">, revision: number, read: LongRead<T>): Promise<T> {
     if (revision < this.history.oldest) return Promise.reject(refusal("COMPACTED"));
     return this.readLocalInTurns(call, read, this.history.stateWith(revision));
   }

@@ -45,15 +45,15 @@ async function observe(
 ): Promise<void> {
   const flow = new Flow(backend, call, outlet);
   if (call.signal.aborted) return;
-  const claim = backend.history.claim(Infinity);
-  call.signal.addEventListener("abort", () => claim.release());
+  const pin = backend.history.pin(Infinity);
+  call.signal.addEventListener("abort", () => pin.release());
   let sent: pb.KeyValue | undefined;
   let isReporting = false;
   const report = async (revisions: Iterable<number>): Promise<void> => {
     isReporting = true;
     for (const revision of revisions) {
       call.signal.throwIfAborted();
-      const kv = await backend.readClaimed({}, revision, (store) => leaderAt(store, span, revision));
+      const kv = await backend.readPinned({}, revision, (store) => leaderAt(store, span, revision));
       if (kv !== undefined && kv.mod_revision !== sent?.mod_revision)
         flow.send({ header: backend.header(revision), kv });
       sent = kv ?? sent;
@@ -63,7 +63,7 @@ async function observe(
   };
   const first = await backend.read((store, { revision }) => {
     checkSpan(rightsOf(store, backend.tokens.callerOf(call)), span, "READ");
-    claim.moveTo(revision);
+    pin.moveTo(revision);
     return revision;
   });
   await report([first]);
@@ -72,7 +72,7 @@ async function observe(
   const stream = hub.open({
     isBlocked: () => isReporting || flow.drained !== undefined,
     onCaughtUp: (revision) => {
-      if (!isReporting) claim.moveTo(revision);
+      if (!isReporting) pin.moveTo(revision);
     },
   });
   outlet.onDrain(stream.wake);

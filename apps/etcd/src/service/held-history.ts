@@ -13,7 +13,7 @@ const HELD_SWEEPS_MAX = 4;
 export type State = Pick<Mirror, "read" | "hold">;
 
 /** The need of one reader for the keys at a revision, and for all later changes. */
-export interface Claim {
+export interface Pin {
   readonly revision: number;
   moveTo(revision: number): void;
   release(): void;
@@ -46,7 +46,7 @@ function isReadable({ hold }: HeldState): boolean {
 export class HeldHistory {
   readonly #mirror: State;
   readonly #removals: readonly (() => void)[];
-  readonly #claims = new Set<Claim>();
+  readonly #pins = new Set<Pin>();
   /** The states before recent sweeps, oldest first. Together with the present state, they leave no revision out. */
   readonly #swept: SweptState[] = [];
   /** While a sweep is planned, this is the state after the last block, because the next block may begin the sweep. */
@@ -64,26 +64,26 @@ export class HeldHistory {
     return this.#swept[0]?.oldest ?? this.#keptRevision;
   }
 
-  /** Without a revision, the claim covers all that the present state has. A claim on Infinity covers nothing yet. */
-  claim(revision: number = this.#keptRevision): Claim {
-    const claim = {
+  /** Without a revision, the pin covers all that the present state has. A pin on Infinity covers nothing yet. */
+  pin(revision: number = this.#keptRevision): Pin {
+    const pin = {
       revision,
       moveTo: (next: number): void => {
-        claim.revision = Math.max(next, this.oldest);
+        pin.revision = Math.max(next, this.oldest);
         this.#trimSoon();
       },
       release: (): void => {
-        this.#claims.delete(claim);
+        this.#pins.delete(pin);
         this.#trimSoon();
       },
     };
-    this.#claims.add(claim);
-    return claim;
+    this.#pins.add(pin);
+    return pin;
   }
 
   /**
    * Returns a state that has the revision `through`, and that reaches back to `from` if any does. Its `keptRevision`
-   * shows whether it does. The caller needs a claim to read it in several turns.
+   * shows whether it does. The caller needs a pin to read it in several turns.
    */
   stateWith(from: number, through: number = from): State {
     const held = this.#swept.find(({ sweptTo, newest }) => from < sweptTo && through <= newest);
@@ -126,18 +126,18 @@ export class HeldHistory {
   }
 
   /** A reader that has lost its revision no longer counts, so a client that never reads holds nothing in the end. */
-  #isClaimed({ oldest, sweptTo }: SweptState): boolean {
-    for (const { revision } of this.#claims) if (oldest <= revision && revision < sweptTo) return true;
+  #isPinned({ oldest, sweptTo }: SweptState): boolean {
+    for (const { revision } of this.#pins) if (oldest <= revision && revision < sweptTo) return true;
     return false;
   }
 
   #trim(): void {
     if (this.#swept.length > HELD_SWEEPS_MAX) this.#releaseOldest(1);
-    const firstNeeded = this.#swept.findIndex((state) => this.#isClaimed(state) && isReadable(state));
+    const firstNeeded = this.#swept.findIndex((state) => this.#isPinned(state) && isReadable(state));
     this.#releaseOldest(firstNeeded === -1 ? Infinity : firstNeeded);
   }
 
-  /** Many claims move in one round of the event loop, and one pass over them serves all. */
+  /** Many pins move in one round of the event loop, and one pass over them serves all. */
   #trimSoon(): void {
     if (this.#swept.length === 0) return;
     this.#trimming ??= setImmediate(() => {

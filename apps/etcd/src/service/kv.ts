@@ -66,15 +66,15 @@ export async function transact(
     responseOf(store, meta, { request, outcome, header: backend.header(outcome.revision) });
   if (mayWrite) {
     // The mirror may execute the write and a later sweep before the replicas' reply arrives.
-    const claim = backend.history.claim();
+    const pin = backend.history.pin();
     try {
       const outcome = await backend.submit({ type: "write", caller, txn }, call);
-      const state = backend.history.stateWith(claim.revision, outcome.revision);
+      const state = backend.history.stateWith(pin.revision, outcome.revision);
       return await backend
         .readLocalInTurns(call, (store, meta) => respond(store, meta, outcome), state)
         .catch(failAfterWrite);
     } finally {
-      claim.release();
+      pin.release();
     }
   }
   const operations = [...request.success, ...request.failure];

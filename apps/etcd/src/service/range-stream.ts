@@ -10,7 +10,7 @@ import { recordId } from "../state-machine/records.ts";
 import type { Backend } from "./backend.ts";
 import { STATUS, streamError } from "./errors.ts";
 import { Flow } from "./flow.ts";
-import type { Claim } from "./held-history.ts";
+import type { Pin } from "./held-history.ts";
 import { find, keyValueOf, memoryOf, type Found } from "./history.ts";
 import { readAs } from "./range.ts";
 import { checkKey } from "./txn-request.ts";
@@ -52,7 +52,7 @@ function* readChunk(
 async function sendRange(
   backend: Backend,
   request: pb.RangeRequest,
-  { call, outlet, claim }: { call: Call; outlet: Outlet<pb.RangeStreamResponse>; claim: Claim },
+  { call, outlet, pin }: { call: Call; outlet: Outlet<pb.RangeStreamResponse>; pin: Pin },
 ): Promise<void> {
   checkRequest(request);
   const flow = new Flow(backend, call, outlet);
@@ -61,7 +61,7 @@ async function sendRange(
     checkSpan(rightsOf(store, backend.tokens.callerOf(call)), span, "READ");
     checkRevision(meta, request.revision);
     const at = request.revision > 0 ? request.revision : meta.revision;
-    claim.moveTo(at);
+    pin.moveTo(at);
     return { found: yield* find(store, span, recordId(at + 1)), revision: at, header: backend.header(meta.revision) };
   });
   const { count } = found;
@@ -71,7 +71,7 @@ async function sendRange(
     // A chunk counts against the gateway's memory for answers until the socket has taken it.
     const answer = new AnswerBuilder();
     try {
-      const kvs = await backend.readClaimed({ answer }, revision, (store) =>
+      const kvs = await backend.readPinned({ answer }, revision, (store) =>
         readChunk(store, found, [sent, Math.min(total, sent + keys)], !request.keys_only),
       );
       sent += kvs.length;
@@ -89,9 +89,9 @@ export const rangeStream =
   (backend: Backend): EtcdService["KV"]["RangeStream"] =>
   (request, call, outlet) => {
     call.signal.addEventListener("abort", () => call.answer?.release());
-    const claim = backend.history.claim(Infinity);
-    sendRange(backend, request, { call, outlet, claim })
-      .finally(() => claim.release())
+    const pin = backend.history.pin(Infinity);
+    sendRange(backend, request, { call, outlet, pin })
+      .finally(() => pin.release())
       .then(
         () => outlet.end(),
         (error: unknown) => outlet.end(streamError(error)),

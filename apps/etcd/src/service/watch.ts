@@ -13,7 +13,7 @@ import type { Backend } from "./backend.ts";
 import type { KeyChange } from "./changes.ts";
 import { etcdError, refusalIn, STATUS, streamError, translate } from "./errors.ts";
 import { Flow } from "./flow.ts";
-import type { Claim } from "./held-history.ts";
+import type { Pin } from "./held-history.ts";
 import { eventsOf, type EventOptions } from "./watch-events.ts";
 
 /** The most watches of one gateway. A further one is refused. */
@@ -43,8 +43,8 @@ class Session implements Inlet<pb.WatchRequest> {
   readonly #stream: WatchStream<KeyChange>;
   readonly #watches = new Map<bigint, Watch>();
   readonly #outlet: Outlet<pb.WatchResponse>;
-  /** Every watch of the stream has had its events up to the claimed revision. */
-  readonly #claim: Claim;
+  /** Every watch of the stream has had its events up to the pinned revision. */
+  readonly #pin: Pin;
   /** Defined while a batch goes out in several responses. No other response may come between fragments. */
   #sending: Promise<void> | undefined;
   #nextId = 0n;
@@ -57,12 +57,12 @@ class Session implements Inlet<pb.WatchRequest> {
     this.#call = call;
     this.#outlet = outlet;
     this.#flow = new Flow(service.backend, call, outlet);
-    this.#claim = service.backend.history.claim(Infinity);
+    this.#pin = service.backend.history.pin(Infinity);
     this.#stream = service.hub.open({
       isBlocked: () => this.#sending !== undefined || this.#flow.drained !== undefined,
       onCaughtUp: (revision) => {
         if (this.#sending !== undefined) return;
-        this.#claim.moveTo(revision);
+        this.#pin.moveTo(revision);
         this.#reportProgress(revision);
       },
     });
@@ -98,7 +98,7 @@ class Session implements Inlet<pb.WatchRequest> {
 
   close(): void {
     this.#stream.close();
-    this.#claim.release();
+    this.#pin.release();
     this.#service.watches -= this.#watches.size;
     this.#watches.clear();
   }
@@ -147,7 +147,7 @@ class Session implements Inlet<pb.WatchRequest> {
     };
     this.#watches.set(id, watch);
     this.#service.watches++;
-    this.#claim.moveTo(Math.min(this.#claim.revision, start - 1));
+    this.#pin.moveTo(Math.min(this.#pin.revision, start - 1));
     this.#stream.add(watch);
   }
 

@@ -18,8 +18,8 @@ const shareOf = ({ used, max }: LimitUse): number => used / max;
 export function limitsIn(reports: readonly ReplicaReport[], { f }: Pick<ClusterConfig, "f">): readonly LimitUse[] {
   const lists = reports.map(({ status }) => status?.limits ?? []);
   return [...new Set(lists.flat().map(({ name }) => name))].flatMap((name) => {
-    const claims = lists.flatMap((list) => list.find((limit) => limit.name === name) ?? []);
-    return claims.sort((a, b) => shareOf(b) - shareOf(a))[f] ?? [];
+    const reported = lists.flatMap((list) => list.find((limit) => limit.name === name) ?? []);
+    return reported.sort((a, b) => shareOf(b) - shareOf(a))[f] ?? [];
   });
 }
 

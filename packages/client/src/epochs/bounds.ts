@@ -9,7 +9,7 @@ import type { Membership } from "../cluster/membership.ts";
 import type { EpochStart } from "@narses/membership/internal";
 
 /** The block that a proof is about. Every proof names a slot, and most name more. */
-export interface ClaimedBlock extends Partial<Pick<BlockHeader, "timestampMs" | "parent" | "batchDigest">> {
+export interface SignedBlock extends Partial<Pick<BlockHeader, "timestampMs" | "parent" | "batchDigest">> {
   readonly seq: number;
   readonly hash?: Digest;
 }
@@ -23,18 +23,18 @@ export interface ClaimedBlock extends Partial<Pick<BlockHeader, "timestampMs" | 
 export type SignatureKind = "vote" | "checkpoint" | "outcome";
 
 /** Returns why the keys of `signers` cannot prove this block, or undefined if they can. */
-export function epochViolation(signers: Membership, kind: SignatureKind, block: ClaimedBlock): string | undefined {
+export function epochViolation(signers: Membership, kind: SignatureKind, block: SignedBlock): string | undefined {
   const { cluster, start, end } = signers;
-  const claim = `it is about slot ${block.seq} and is signed with the keys of epoch ${cluster.epoch}`;
-  if (end !== undefined && block.seq > end.seq) return `${claim}, which ended with slot ${end.seq}`;
+  const statement = `it is about slot ${block.seq} and is signed with the keys of epoch ${cluster.epoch}`;
+  if (end !== undefined && block.seq > end.seq) return `${statement}, which ended with slot ${end.seq}`;
   const firstSlot = { vote: start.seq + 1, checkpoint: start.seq, outcome: 0 }[kind];
-  if (start.root !== undefined && block.seq < firstSlot) return `${claim}, which began after slot ${start.seq}`;
+  if (start.root !== undefined && block.seq < firstSlot) return `${statement}, which began after slot ${start.seq}`;
   let orderedBy = signers;
   while (orderedBy.previous !== undefined && block.seq <= orderedBy.start.seq) orderedBy = orderedBy.previous;
   return conflictWithStart(block, orderedBy) ?? conflictWithEnd(block, orderedBy);
 }
 
-function conflictWithStart(block: ClaimedBlock, { cluster, start }: Membership): string | undefined {
+function conflictWithStart(block: SignedBlock, { cluster, start }: Membership): string | undefined {
   if (start.header === undefined) return undefined;
   if (block.timestampMs !== undefined && block.timestampMs < start.header.timestampMs) {
     return `its time ${block.timestampMs} is before epoch ${cluster.epoch} began, at ${start.header.timestampMs}`;
@@ -45,7 +45,7 @@ function conflictWithStart(block: ClaimedBlock, { cluster, start }: Membership):
   return undefined;
 }
 
-function conflictWithEnd(block: ClaimedBlock, { cluster, end }: Membership): string | undefined {
+function conflictWithEnd(block: SignedBlock, { cluster, end }: Membership): string | undefined {
   if (end?.header === undefined) return undefined;
   if (block.timestampMs !== undefined && block.timestampMs > end.header.timestampMs) {
     return `its time ${block.timestampMs} is after epoch ${cluster.epoch} ended, at ${end.header.timestampMs}`;
@@ -56,13 +56,13 @@ function conflictWithEnd(block: ClaimedBlock, { cluster, end }: Membership): str
   return undefined;
 }
 
-function differsFromLast({ hash, batchDigest }: ClaimedBlock, last: EpochStart): boolean {
+function differsFromLast({ hash, batchDigest }: SignedBlock, last: EpochStart): boolean {
   if (hash !== undefined) return hash !== last.root;
   return batchDigest !== undefined && batchDigest !== last.header?.batchDigest;
 }
 
 /** @throws NarsesError RECEIPT_INVALID with the check "epoch" if the keys of `signers` cannot prove this block. */
-export function checkEpoch(subject: string, signers: Membership, kind: SignatureKind, block: ClaimedBlock): void {
+export function checkEpoch(subject: string, signers: Membership, kind: SignatureKind, block: SignedBlock): void {
   const violation = epochViolation(signers, kind, block);
   if (violation === undefined) return;
   throw invalid(subject, "epoch", violation, { epoch: signers.cluster.epoch, seq: block.seq });

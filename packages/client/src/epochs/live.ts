@@ -61,7 +61,7 @@ export class Follower {
   }
 
   /** The replica claims to be in `epoch`. It is asked until the client knows that epoch, or the connection is lost. */
-  claims(replica: ReplicaId, epoch: number): void {
+  onAhead(replica: ReplicaId, epoch: number): void {
     const { epochs, isConnected, timers, retryMs } = this.#options;
     const isDue = (): boolean => !this.#closed && epoch > epochs.current.cluster.epoch && isConnected(replica);
     if (!isDue()) return;
@@ -70,7 +70,7 @@ export class Follower {
       if (isDue())
         this.#retries.set(
           replica,
-          timers.set(retryMs, () => this.claims(replica, epoch)),
+          timers.set(retryMs, () => this.onAhead(replica, epoch)),
         );
     });
   }

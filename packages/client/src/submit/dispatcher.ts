@@ -212,7 +212,7 @@ export class Dispatcher {
     reportView(this.#viewHint, from, reply.view);
     if (!supersedes(checked.value, tally.votes.get(from))) return undefined;
     tally.votes.set(from, checked.value);
-    this.#count(flight, checked.value.claim);
+    this.#count(flight, checked.value.replyKey);
     return undefined;
   }
 
@@ -221,8 +221,8 @@ export class Dispatcher {
     const flight = this.#inFlight.get(bundleDigest);
     if (flight === undefined) return;
     flight.tally.executed.set(from, { seq, leafIndex });
-    for (const claim of new Set([...flight.tally.votes.values()].map((vote) => vote.claim))) {
-      if (this.#inFlight.has(bundleDigest)) this.#count(flight, claim);
+    for (const replyKey of new Set([...flight.tally.votes.values()].map((vote) => vote.replyKey))) {
+      if (this.#inFlight.has(bundleDigest)) this.#count(flight, replyKey);
     }
   }
 
@@ -289,8 +289,8 @@ export class Dispatcher {
     this.#backupCopies.stop();
   }
 
-  #count(flight: InFlight, claim: string): void {
-    const quorum = findQuorum(flight.tally, claim, this.#membership, this.#verified, this.#onForged);
+  #count(flight: InFlight, replyKey: string): void {
+    const quorum = findQuorum(flight.tally, replyKey, this.#membership, this.#verified, this.#onForged);
     if (quorum !== undefined) this.#accept(flight, quorum);
   }
 

@@ -142,11 +142,11 @@ export interface Waiting {
 /** Groups the replicas by their answer, for each slot in which the answers differ. Returns no groups if all agree. */
 function differing({ votes }: Tally): readonly (readonly ReplicaId[])[] {
   const slots = new Map<number, Map<string, ReplicaId[]>>();
-  for (const [replica, { reply, claim }] of [...votes].sort(([a], [b]) => a - b)) {
-    const claims = slots.get(reply.header.seq) ?? new Map<string, ReplicaId[]>();
-    slots.set(reply.header.seq, claims.set(claim, [...(claims.get(claim) ?? []), replica]));
+  for (const [replica, { reply, replyKey }] of [...votes].sort(([a], [b]) => a - b)) {
+    const byKey = slots.get(reply.header.seq) ?? new Map<string, ReplicaId[]>();
+    slots.set(reply.header.seq, byKey.set(replyKey, [...(byKey.get(replyKey) ?? []), replica]));
   }
-  return [...slots.values()].filter((claims) => claims.size > 1).flatMap((claims) => [...claims.values()]);
+  return [...slots.values()].filter((byKey) => byKey.size > 1).flatMap((byKey) => [...byKey.values()]);
 }
 
 /** Builds the TIMEOUT error of one operation. It lists which replicas replied, refused and are connected. */

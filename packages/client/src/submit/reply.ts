@@ -15,15 +15,15 @@ import { hasher, merkleVerify } from "@narses/crypto";
 import { decodeResult, blockHash, encodedResultLeaf, resultLeaf, type Decoded } from "@narses/wire";
 
 /**
- * A reply whose header, Merkle path and results match each other and the bundle. Replies with the same `claim` report
- * the same results at the same position of the same block.
+ * A reply whose header, Merkle path and results match each other and the bundle. Replies with the same `replyKey`
+ * report the same results at the same position of the same block.
  *
  * The block hash alone would not be enough. A block may hold a bundle twice, executed at the first position and refused
  * as a duplicate at the second.
  */
 export interface CheckedReply {
   readonly reply: Reply;
-  readonly claim: string;
+  readonly replyKey: string;
 }
 
 const bad = (code: RejectionCode, detail: string): Decoded<never> => ({
@@ -64,8 +64,9 @@ const sameResults = (a: Reply, b: Reply): boolean =>
     : sameBytes(a.results, b.results);
 
 /**
- * Returns the reply's claim, or the reason why no correct replica would send this reply. `from` is the authenticated
- * sender. `checked` holds valid replies to the same bundle, so that an identical reply needs no second Merkle check.
+ * Returns the reply with its `replyKey`, or the reason why no correct replica would send this reply. `from` is the
+ * authenticated sender. `checked` holds valid replies to the same bundle, so that an identical reply needs no second
+ * Merkle check.
  */
 export function checkReply(
   from: ReplicaId,
@@ -84,7 +85,7 @@ export function checkReply(
   if (block !== outcome.block)
     return bad("DIGEST_MISMATCH", `header hashes to ${block}, outcome names ${outcome.block}`);
   for (const other of checked)
-    if (hasSameContent(other.reply, reply)) return { ok: true, value: { reply, claim: other.claim } };
+    if (hasSameContent(other.reply, reply)) return { ok: true, value: { reply, replyKey: other.replyKey } };
   const { results } = reply;
   if (results.length !== bundle.operationCount)
     return bad("CERTIFICATE_INVALID", `${results.length} results for ${bundle.operationCount} operations`);
@@ -95,7 +96,7 @@ export function checkReply(
   if (!merkleVerify(leaf, leafIndex, leafCount, reply.path, fromHex(header.resultRoot))) {
     return bad("CERTIFICATE_INVALID", `results do not lead to the result root of block ${header.seq}`);
   }
-  return { ok: true, value: { reply, claim: `${block} ${leafIndex} ${toHex(leaf)}` } };
+  return { ok: true, value: { reply, replyKey: `${block} ${leafIndex} ${toHex(leaf)}` } };
 }
 
 /**

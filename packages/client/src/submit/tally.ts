@@ -68,12 +68,12 @@ export interface Quorum {
 }
 
 /**
- * Looks for enough votes with `claim`. A vote with an invalid signature is removed, and its sender is excluded and
+ * Looks for enough votes with `replyKey`. A vote with an invalid signature is removed, and its sender is excluded and
  * reported to `onForged`.
  */
 export function findQuorum(
   tally: Tally,
-  claim: string,
+  replyKey: string,
   membership: Membership,
   verified: VerifiedOutcomes,
   onForged: (from: ReplicaId, reason: Rejection) => void,
@@ -81,13 +81,16 @@ export function findQuorum(
   const { weak } = membership.quorums;
   // Most replies do not complete an answer, so the votes are counted first.
   let count = 0;
-  for (const vote of tally.votes.values()) if (vote.claim === claim) count++;
-  if (count < weak || (count < membership.replyQuorum && count + confirmations(tally, claim) < membership.replyQuorum))
+  for (const vote of tally.votes.values()) if (vote.replyKey === replyKey) count++;
+  if (
+    count < weak ||
+    (count < membership.replyQuorum && count + confirmations(tally, replyKey) < membership.replyQuorum)
+  )
     return undefined;
   const outcomes: Signed<Outcome>[] = [];
   for (let from = 0 as ReplicaId; outcomes.length < weak; from++) {
     const vote = tally.votes.get(from);
-    if (vote?.claim !== claim) continue;
+    if (vote?.replyKey !== replyKey) continue;
     const signed = verifyOutcome(from, vote.reply.outcome, membership, verified);
     if (signed === undefined) {
       tally.votes.delete(from);
@@ -96,7 +99,7 @@ export function findQuorum(
         from,
         rejection("SIGNATURE_INVALID", `outcome of block ${vote.reply.header.seq} is not signed by replica ${from}`),
       );
-      return findQuorum(tally, claim, membership, verified, onForged);
+      return findQuorum(tally, replyKey, membership, verified, onForged);
     }
     outcomes.push(signed);
     if (outcomes.length === weak) return { accepted: vote, outcomes };
@@ -104,10 +107,10 @@ export function findQuorum(
   return undefined;
 }
 
-/** Counts the replicas that sent no reply but reported the bundle as executed at the position in `claim`. */
-function confirmations({ votes, executed, excluded }: Tally, claim: string): number {
+/** Counts the replicas that sent no reply but reported the bundle as executed at the position in `replyKey`. */
+function confirmations({ votes, executed, excluded }: Tally, replyKey: string): number {
   if (executed.size === 0) return 0;
-  const agreedReply = [...votes.values()].find((vote) => vote.claim === claim)?.reply;
+  const agreedReply = [...votes.values()].find((vote) => vote.replyKey === replyKey)?.reply;
   return [...executed].filter(
     ([id, { seq, leafIndex }]) =>
       !votes.has(id) && !excluded.has(id) && seq === agreedReply?.header.seq && leafIndex === agreedReply.leafIndex,

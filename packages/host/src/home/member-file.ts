@@ -89,7 +89,7 @@ export async function loadMember(path: string): Promise<MemberFile> {
 export const clientKeysOf = ({ adminKey, clientKeys }: MemberFile): readonly string[] => [adminKey, ...clientKeys];
 
 /** Returns what no two members may share, each with the word for it. */
-const claimsOf = (member: MemberFile): readonly (readonly [string, string])[] => [
+const uniqueValuesOf = (member: MemberFile): readonly (readonly [string, string])[] => [
   ...[member.publicKey, member.networkKey, ...clientKeysOf(member)].map((own) => ["key", own] as const),
   ...member.addresses.map((address) => ["address", address.replace(/\/ws$/, "").toLowerCase()] as const),
   ["name", JSON.stringify(member.name.normalize("NFKC").trim().toLowerCase())],
@@ -108,7 +108,7 @@ export function checkMembers(members: readonly MemberFile[]): readonly [MemberFi
     const who = `member ${index} (${member.name})`;
     if (member.id !== undefined)
       throw invalid(`${who} was made to join a running cluster; a founder runs \`member new\` without --as`);
-    for (const [what, value] of claimsOf(member)) {
+    for (const [what, value] of uniqueValuesOf(member)) {
       const owner = owners.get(value);
       if (owner !== undefined) throw invalid(`${owner} and ${who} have the same ${what}, ${value}; each needs its own`);
       owners.set(value, who);

@@ -17,7 +17,7 @@ import { unawaited } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { AbandonedInChain, checkAppVersion, createExecutor, type Executor, type Head } from "@narses/execution";
 import { silentLogger } from "@narses/runtime";
-import type { Claim, Remains, Salvage } from "./remains.ts";
+import type { SlotCopy, Remains, Salvage } from "./remains.ts";
 
 export interface History {
   readonly epochs: Epochs;
@@ -31,22 +31,22 @@ export interface History {
   readonly onBlock: (seq: number) => void;
 }
 
-type Named = Claim & { readonly name: string };
+type Named = SlotCopy & { readonly name: string };
 
 /**
- * Checks that all claims about a slot agree.
+ * Checks that all copies of a slot agree.
  * @throws NarsesError RECEIPT_INVALID, listing which source holds which value.
  */
 function requireAlike(
   seq: number,
   what: string,
-  claims: readonly Named[],
-  valueOf: (claim: Claim) => string | undefined,
+  copies: readonly Named[],
+  valueOf: (copy: SlotCopy) => string | undefined,
 ): void {
   const sides: Record<string, string[]> = {};
-  for (const claim of claims) {
-    const value = valueOf(claim);
-    if (value !== undefined) (sides[value] ??= []).push(claim.name);
+  for (const copy of copies) {
+    const value = valueOf(copy);
+    if (value !== undefined) (sides[value] ??= []).push(copy.name);
   }
   if (Object.keys(sides).length < 2) return;
   const who = Object.entries(sides)
@@ -63,26 +63,26 @@ function requireAlike(
 }
 
 /**
- * Collects every source's claim about a slot, leaving out those with an invalid commit certificate.
+ * Collects every source's copy of a slot, leaving out those with an invalid commit certificate.
  * @throws NarsesError RECEIPT_INVALID if two valid certificates name different batches.
  */
-async function claimsAt({ epochs, remains, salvage }: History, seq: number): Promise<readonly Named[]> {
+async function copiesAt({ epochs, remains, salvage }: History, seq: number): Promise<readonly Named[]> {
   const epoch = epochs.at(seq);
-  const claims: Named[] = [];
+  const copies: Named[] = [];
   for (const one of remains) {
     await salvage(one.name, async () => {
-      const claim = await one.at(seq);
-      const decided = { seq: seqNum(seq), batchDigest: claim?.batch?.digest ?? NULL_DIGEST };
-      if (claim?.certificate !== undefined && traitsOf(epoch.cluster).certifiesBlocks)
-        checkCertificate(decided, claim.certificate, epoch);
-      claims.push({ ...claim, name: one.name });
+      const copy = await one.at(seq);
+      const decided = { seq: seqNum(seq), batchDigest: copy?.batch?.digest ?? NULL_DIGEST };
+      if (copy?.certificate !== undefined && traitsOf(epoch.cluster).certifiesBlocks)
+        checkCertificate(decided, copy.certificate, epoch);
+      copies.push({ ...copy, name: one.name });
     });
   }
-  requireAlike(seq, "batch", claims, ({ certificate }) => certificate?.digest);
-  return claims;
+  requireAlike(seq, "batch", copies, ({ certificate }) => certificate?.digest);
+  return copies;
 }
 
-function loggedAt({ remains, trustLog }: History, seq: SeqNum): Claim | undefined {
+function loggedAt({ remains, trustLog }: History, seq: SeqNum): SlotCopy | undefined {
   const [best] = remains.flatMap(({ log }) => log?.get(seq) ?? []).sort((a, b) => b.rank - a.rank);
   if (!trustLog || best === undefined) return undefined;
   return {
@@ -107,20 +107,20 @@ export interface Reached extends Head {
  */
 export async function executeOn(state: StateStore, base: Head, history: History): Promise<Reached> {
   const { epochs, remains, app, until, onBlock } = history;
-  const compare = (claims: readonly Named[], { header, hash }: Head): void =>
-    requireAlike(header.seq, "hash", [...claims, { name: "as computed here", hash }], (claim) => claim.hash);
+  const compare = (copies: readonly Named[], { header, hash }: Head): void =>
+    requireAlike(header.seq, "hash", [...copies, { name: "as computed here", hash }], (copy) => copy.hash);
   // A block hash covers all earlier blocks, so a source that is behind `base` is compared only at its last block.
   for (const { last } of remains)
-    if (last < base.header.seq) requireAlike(last, "hash", await claimsAt(history, last), ({ hash }) => hash);
-  compare(await claimsAt(history, base.header.seq), base);
+    if (last < base.header.seq) requireAlike(last, "hash", await copiesAt(history, last), ({ hash }) => hash);
+  compare(await copiesAt(history, base.header.seq), base);
   const abandoned = new AbandonedInChain(epochs);
   let head = base;
   let compared = base.header.seq;
   let trustedFrom: number | null = null;
   let executor: Executor | undefined;
   for (let seq = seqNum(base.header.seq + 1); seq <= until; seq = seqNum(seq + 1)) {
-    const claims = await claimsAt(history, seq);
-    const decided = claims.find((claim) => claim.certificate !== undefined);
+    const copies = await copiesAt(history, seq);
+    const decided = copies.find((copy) => copy.certificate !== undefined);
     const { batch, certificate } = decided ?? loggedAt(history, seq) ?? {};
     if (certificate === undefined) break;
     if (decided === undefined) trustedFrom ??= seq;
@@ -139,11 +139,11 @@ export async function executeOn(state: StateStore, base: Head, history: History)
         intercept: abandoned.intercept,
       });
     }
-    abandoned.next({ batch, results: claims.find(({ results }) => results !== undefined)?.results ?? [] });
+    abandoned.next({ batch, results: copies.find(({ results }) => results !== undefined)?.results ?? [] });
     executor.execute(seq, batch, certificate);
     head = executor.head;
-    compare(claims, head);
-    if (claims.some(({ hash }) => hash !== undefined)) compared = seq;
+    compare(copies, head);
+    if (copies.some(({ hash }) => hash !== undefined)) compared = seq;
     // This lets the changed pages leave memory.
     if (seq % parameters.checkpointInterval === 0) await state.checkpoint(seq);
     unawaited(onBlock(seq));

@@ -52,7 +52,9 @@ export interface BlockArchive {
 }
 
 /** What one source holds for a slot: the decision, the hash of the resulting block, or both. */
-export type Claim = Partial<Pick<Block, "batch" | "certificate" | "results">> & { readonly hash?: Digest | undefined };
+export type SlotCopy = Partial<Pick<Block, "batch" | "certificate" | "results">> & {
+  readonly hash?: Digest | undefined;
+};
 
 /**
  * A complete state. Its tree has the header's state root, and each page is checked against the tree when it is read.
@@ -83,7 +85,7 @@ export interface Remains {
   readonly certified?: Digest | undefined;
   readonly state?: HeldState | undefined;
   readonly log?: ReadonlyMap<number, LogEntry>;
-  at(seq: number): Claim | undefined | Promise<Claim | undefined>;
+  at(seq: number): SlotCopy | undefined | Promise<SlotCopy | undefined>;
   close?(): Promise<void>;
 }
 
@@ -93,7 +95,7 @@ export interface Remains {
  */
 export type Salvage = <T>(name: string, read: () => T | Promise<T>) => Promise<T | undefined>;
 
-const claimOf = (block: Block): Claim => ({ ...block, hash: blockHash(hasher, block.header) });
+const copyOf = (block: Block): SlotCopy => ({ ...block, hash: blockHash(hasher, block.header) });
 
 export const ofEpochs = (epochs: Epochs): Remains => ({
   name: "the chain of epochs",
@@ -123,7 +125,7 @@ export const ofReceipt = ({ seq: last, block }: VerifiedReceipt): Remains => ({
 export const ofArchive = ({ name, first, last, get }: BlockArchive, epochs: Epochs): Remains => ({
   name,
   last,
-  at: (seq) => (seq < first || seq > last ? undefined : claimOf(epochs.at(seq).codec.decodeBlock(get(seq)))),
+  at: (seq) => (seq < first || seq > last ? undefined : copyOf(epochs.at(seq).codec.decodeBlock(get(seq)))),
 });
 
 /**
@@ -147,7 +149,7 @@ export function heldState(checkpoint: StateCheckpoint, header: BlockHeader, name
  * Returns the decisions in a vote log. Blocks are written at checkpoints, so after a kill only the vote log holds the
  * later decisions.
  */
-function decisionsIn(records: readonly LogRecord[]): ReadonlyMap<number, Claim> {
+function decisionsIn(records: readonly LogRecord[]): ReadonlyMap<number, SlotCopy> {
   const batches = new Map(
     records.flatMap((record) =>
       "batch" in record && record.batch !== undefined ? [[record.batch.digest, record.batch] as const] : [],
@@ -249,7 +251,7 @@ export async function ofSurvivor(home: HomeFiles, epochs: Epochs, salvage: Salva
       const block = await salvage(name, () => blocks?.get(seqNum(seq)));
       return block === undefined
         ? { ...decisions.get(seq), hash: state?.header.seq === seq ? blockHash(hasher, state.header) : undefined }
-        : claimOf(block);
+        : copyOf(block);
     },
     close: async () => void (await Promise.all([blocks?.close(), store?.close()])),
   };

@@ -34,7 +34,7 @@ export function pullDecisions(r: Replica): void {
   if (r.executed < r.pulledSeq + PULL_SLOTS && !again) return;
   r.pulledTick = r.tick;
   const ahead = [...r.peers]
-    .filter(([, peer]) => peer.connected !== false && peer.claimedExecuted > r.executed + PULL_SLOTS)
+    .filter(([, peer]) => peer.connected !== false && peer.reportedExecuted > r.executed + PULL_SLOTS)
     .map(([id]) => id)
     .sort((a, b) => a - b);
   r.pulledSeq = r.executed;

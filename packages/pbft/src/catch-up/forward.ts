@@ -66,9 +66,9 @@ function inTheDark(r: Replica, slot: Slot, wave: number): readonly ReplicaId[] {
   const found: ReplicaId[] = [];
   for (const [id, peer] of r.peers) {
     const rank = (((r.self - id - 1) % n(r)) + n(r)) % n(r); // This replica's turn to serve the peer, from 0 to n − 2.
-    if (Math.floor(rank / weak(r)) !== wave || peer.connected === false || peer.claimedExecuted >= slot.seq) continue;
+    if (Math.floor(rank / weak(r)) !== wave || peer.connected === false || peer.reportedExecuted >= slot.seq) continue;
     // A peer this far behind pulls the decisions itself.
-    if (peer.claimedExecuted + r.config.parameters.logWindow < slot.seq) continue;
+    if (peer.reportedExecuted + r.config.parameters.logWindow < slot.seq) continue;
     if (slot.commits.get(id)?.digest !== slot.committed?.digest) found.push(id);
   }
   return found.sort((a, b) => a - b);

@@ -32,9 +32,9 @@ export function ticksUntilStatus(r: Replica): number {
   return n(r) === 1 ? idleInterval(r) : r.lastStatusTick + idleInterval(r) - r.tick;
 }
 
-function claimingToBeAhead(r: Replica): readonly ReplicaId[] {
+function reportingToBeAhead(r: Replica): readonly ReplicaId[] {
   const found: ReplicaId[] = [];
-  for (const [id, peer] of r.peers) if (peer.claimedExecuted > r.executed) found.push(id);
+  for (const [id, peer] of r.peers) if (peer.reportedExecuted > r.executed) found.push(id);
   return found;
 }
 
@@ -59,7 +59,7 @@ function isOutstanding(r: Replica): boolean {
     )
       return true;
   }
-  return claimingToBeAhead(r).length >= (isCompact(r) ? weak(r) : 1);
+  return reportingToBeAhead(r).length >= (isCompact(r) ? weak(r) : 1);
 }
 
 /**
@@ -82,14 +82,14 @@ function mayStayQuiet(r: Replica): boolean {
 }
 
 /** Up to f peers that claim to be ahead may all be lying. Only they are asked, and less often each time. */
-function askClaimants(r: Replica): void {
+function askPeersAhead(r: Replica): void {
   const { asked } = r.telling;
   const isAgain = asked?.executed === r.executed;
   if (isAgain && r.tick - asked.tick < asked.waitTicks) return;
   const waitTicks = isAgain ? Math.min(2 * asked.waitTicks, idleInterval(r)) : r.config.parameters.statusIntervalTicks;
   r.telling.asked = { executed: r.executed, tick: r.tick, waitTicks };
   if (!isAgain) return;
-  for (const id of claimingToBeAhead(r)) if (r.peers.get(id)?.connected !== false) sendStatus(r, id);
+  for (const id of reportingToBeAhead(r)) if (r.peers.get(id)?.connected !== false) sendStatus(r, id);
 }
 
 /** An idle backup of a large cluster tells everybody its position once, and after that one peer at a time. */
@@ -105,7 +105,7 @@ function nextReceiver(r: Replica, isIdle: boolean): ReplicaId | "all" {
 /** Sends the STATUS messages that are due in this tick. Returns whether a status interval has ended. */
 export function tellPeers(r: Replica): boolean {
   const isIdle = !isOutstanding(r);
-  if (isIdle) askClaimants(r);
+  if (isIdle) askPeersAhead(r);
   else r.telling.busyTick = r.tick;
   if (r.tick - r.lastStatusTick < (isIdle ? idleInterval(r) : r.config.parameters.statusIntervalTicks)) return false;
   r.lastStatusTick = r.tick;

@@ -70,10 +70,10 @@ export function onPeer(r: Replica, replica: ReplicaId, connected: boolean): void
 export function onStatus(r: Replica, from: ReplicaId, status: Status): void {
   const peer = r.peers.get(from);
   if (peer === undefined) return;
-  if (peer.claimedExecuted !== status.executedSeq) peer.movedTick = r.tick;
-  peer.claimedExecuted = status.executedSeq;
-  peer.claimedStable = status.stableSeq;
-  peer.claimedTick = r.tick;
+  if (peer.reportedExecuted !== status.executedSeq) peer.movedTick = r.tick;
+  peer.reportedExecuted = status.executedSeq;
+  peer.reportedStable = status.stableSeq;
+  peer.reportedTick = r.tick;
   noteViewRequest(r, from, peer, status);
   if (answerPull(r, from, peer, status)) return;
   answerForBase(r, from, peer, status);

@@ -14,8 +14,8 @@ import type { Peer } from "../state/types.ts";
 const SILENCE_TIMEOUTS = 5;
 
 const hasBacklog = (r: Replica, peer: Peer): boolean =>
-  peer.claimedExecuted < r.newViewMaxSeq &&
-  r.tick - peer.claimedTick < SILENCE_TIMEOUTS * r.config.parameters.requestTimeoutTicks;
+  peer.reportedExecuted < r.newViewMaxSeq &&
+  r.tick - peer.reportedTick < SILENCE_TIMEOUTS * r.config.parameters.requestTimeoutTicks;
 
 /** `except` is a peer that does not count, because the view would end for its sake. */
 export const hasBackupBacklog = (r: Replica, except?: ReplicaId): boolean =>

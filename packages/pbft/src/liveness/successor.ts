@@ -16,7 +16,7 @@ export function successorTick(r: Replica): void {
 export function nextView(r: Replica, hasAmnesia: (peer: Peer) => boolean): View {
   const { f } = r.config.quorums;
   const absent = [...r.peers.values()].filter(
-    ({ connected, claimedExecuted }) => connected === false || claimedExecuted < r.reached.older,
+    ({ connected, reportedExecuted }) => connected === false || reportedExecuted < r.reached.older,
   );
   for (let next = toView(r.view + 1); next <= r.view + 1 + f; next = toView(next + 1)) {
     const peer = r.peers.get(primaryOf(next, n(r)));

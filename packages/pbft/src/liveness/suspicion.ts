@@ -185,8 +185,8 @@ function silent(r: Replica): Suspicion | undefined {
   const peer = r.peers.get(primary(r));
   if (
     peer !== undefined &&
-    isHalfFull(r, r.watch.proposedSeq, peer.claimedStable) &&
-    r.tick - peer.claimedTick < heartbeatTicks + scaled(r, requestTimeoutTicks)
+    isHalfFull(r, r.watch.proposedSeq, peer.reportedStable) &&
+    r.tick - peer.reportedTick < heartbeatTicks + scaled(r, requestTimeoutTicks)
   )
     return undefined;
   return {

@@ -27,7 +27,7 @@ import type {
 import { assert, RECALL_FRAMES_MAX, seqNum, view as toView } from "@narses/core";
 import { checkStable } from "../state/certificate.ts";
 import { onStableProof } from "../checkpoints/checkpoint.ts";
-import type { Claim, Recall, Remembered, Silence } from "../state/types.ts";
+import type { Position, Recall, Remembered, Silence } from "../state/types.ts";
 import { resendCheckpoints, resendOwnMessages } from "./resend.ts";
 import { selectionOf } from "../view-change/selection.ts";
 import { slotsAscending } from "../state/slots.ts";
@@ -329,7 +329,7 @@ export function considerResuming(r: Replica): void {
  * its own `done` covers the base and it holds prepared certificates of this view for the slots of O above its stable
  * checkpoint. From then on its VIEW-CHANGE reports as much as if it had forgotten nothing.
  */
-function isRestored(r: Replica, floor: Claim): boolean {
+function isRestored(r: Replica, floor: Position): boolean {
   if (
     !r.active ||
     r.view <= floor.view ||
@@ -344,24 +344,24 @@ function isRestored(r: Replica, floor: Claim): boolean {
   return true;
 }
 
-const isPast = (r: Replica, floor: Claim | undefined): boolean =>
+const isPast = (r: Replica, floor: Position | undefined): boolean =>
   floor !== undefined && r.stable.seq >= floor.seq && r.view >= floor.view;
 
 /**
  * Computes the floor. Everything that this replica can have signed is for a slot at or below `floor.seq`, in a view at
  * or below `floor.view`. apps/docs/internals/pbft-amnesia.md has the proof.
  *
- * Any set of `answersNeeded` peers gives a valid bound, so the lowest claims are used, and each later answer can lower
- * the floor. Once all correct peers have answered, no Byzantine peer can have raised it.
+ * Any set of `answersNeeded` peers gives a valid bound, so the lowest positions are used, and each later answer can
+ * lower the floor. Once all correct peers have answered, no Byzantine peer can have raised it.
  */
 function findFloor(r: Replica, recall: Recall, silence: Extract<Silence, { cause: "amnesia" }>): void {
-  const claims = [...recall.answers.values()].filter((claim) => claim !== undefined);
+  const positions = [...recall.answers.values()].filter((position) => position !== undefined);
   const lowest = (of: readonly number[]): number | undefined => [...of].sort((a, b) => a - b)[answersNeeded(r) - 1];
-  const seq = lowest(claims.map((claim) => claim.seq));
-  const reached = lowest(claims.map((claim) => claim.view));
+  const seq = lowest(positions.map((position) => position.seq));
+  const reached = lowest(positions.map((position) => position.view));
   if (seq === undefined || reached === undefined) return;
   const held = silence.floor;
-  const floor: Claim = {
+  const floor: Position = {
     seq: seqNum(Math.min(held?.seq ?? Number.MAX_SAFE_INTEGER, seq + r.config.parameters.logWindow)),
     view:
       silence.view ??
@@ -377,7 +377,7 @@ function findFloor(r: Replica, recall: Recall, silence: Extract<Silence, { cause
  * than a quorum. In that case they cannot begin a new view on behalf of the replicas with amnesia.
  */
 function survivorsOf(r: Replica, { answers }: Recall): readonly ReplicaId[] | undefined {
-  const sure = [...answers].flatMap(([id, claim]) => (claim === undefined ? [] : [id])).sort((a, b) => a - b);
+  const sure = [...answers].flatMap(([id, position]) => (position === undefined ? [] : [id])).sort((a, b) => a - b);
   return answers.size === r.peers.size && sure.length < strong(r) ? sure : undefined;
 }
 
@@ -430,7 +430,7 @@ function resumeVoting(r: Replica, detail: string, rejoinedView?: View): void {
 
 // ── status ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
-const untilPast = ({ view, seq }: Claim): string =>
+const untilPast = ({ view, seq }: Position): string =>
   `it votes again in a view after ${view}, or in view ${view} when its stable checkpoint is at ${seq} or above`;
 
 export function describeSilence(r: Replica): EngineSilence | undefined {

@@ -28,9 +28,9 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
     peers.set(replicaId(id), {
       connected: undefined,
       lostTick: 0,
-      claimedExecuted: seqNum(0),
-      claimedStable: seqNum(0),
-      claimedTick: NEVER,
+      reportedExecuted: seqNum(0),
+      reportedStable: seqNum(0),
+      reportedTick: NEVER,
       movedTick: NEVER,
       lastAnswerTick: NEVER,
       viewAnswers: 0,

@@ -135,11 +135,11 @@ export interface Peer {
   /**
    * The last executed slot, according to the peer's last STATUS. It is an unverified claim and never affects safety.
    */
-  claimedExecuted: SeqNum;
+  reportedExecuted: SeqNum;
   /** The peer's low watermark, according to its last STATUS. */
-  claimedStable: SeqNum;
+  reportedStable: SeqNum;
   /** The tick at which the peer's last STATUS arrived. */
-  claimedTick: number;
+  reportedTick: number;
   /** The last tick at which the peer's STATUS showed progress. */
   movedTick: number;
   lastAnswerTick: number;
@@ -176,7 +176,7 @@ export interface Telling {
   /** The last tick at which this replica had work outstanding. */
   busyTick: number;
   /** The position in the last periodic STATUS that went to everybody. */
-  told: Claim | undefined;
+  told: Position | undefined;
   /** How many periodic STATUS messages went to a single peer. */
   turns: number;
   /** The last time that this replica asked the few peers that claim to be ahead, and how long it waits since. */
@@ -306,7 +306,7 @@ export interface OwnClock {
 // ── memory ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** The view and the slot that a replica claims to have reached. */
-export interface Claim {
+export interface Position {
   readonly view: View;
   readonly seq: SeqNum;
 }
@@ -333,7 +333,7 @@ export interface Recall extends Remembered {
    */
   provenView: View;
   /** The answers by peer. The value is undefined for a peer that has amnesia itself. */
-  readonly answers: Map<ReplicaId, Claim | undefined>;
+  readonly answers: Map<ReplicaId, Position | undefined>;
   readonly trustSurvivors: boolean;
   askedTick: number;
 }
@@ -348,5 +348,5 @@ export type Silence =
       readonly cause: "amnesia";
       readonly why: string;
       readonly view: View | undefined;
-      readonly floor: Claim | undefined;
+      readonly floor: Position | undefined;
     };

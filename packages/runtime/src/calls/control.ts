@@ -67,7 +67,7 @@ export interface ControlOptions extends TraceCallOptions, ServingOptions {
   readonly executor: Executor;
   readonly admission: Pick<AdmissionControl, "isOpen">;
   readonly connections: ClientConnections;
-  readonly epochCheck: Pick<EpochCheck, "epochToClaim">;
+  readonly epochCheck: Pick<EpochCheck, "epochToReport">;
   readonly sightings: Pick<Sightings, "named">;
   readonly app: StateMachine;
   /** True if the cluster keeps an ordered index of the application's keys. */
@@ -174,7 +174,7 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
         options.sightings.named(connection, client as ClientId, access.isRestricted);
         await options.recovered?.();
         const open = session === undefined ? undefined : admission.isOpen({ client: client as ClientId, session });
-        const epoch = options.epochCheck.epochToClaim(connection, options.epochs?.current.cluster.epoch ?? 0);
+        const epoch = options.epochCheck.epochToReport(connection, options.epochs?.current.cluster.epoch ?? 0);
         return {
           seq: executor.head.header.seq,
           ...(open !== undefined && { open }),

@@ -42,7 +42,7 @@ interface Sample {
   /** The links to the peers that take part. `why` has better explanations for a peer that is down, hung or mute. */
   readonly links: readonly PeerState[];
   /** The slots that those peers claim to have executed. */
-  readonly claims: readonly { readonly replica: ReplicaId; readonly executedSeq: number | null }[];
+  readonly peerSlots: readonly { readonly replica: ReplicaId; readonly executedSeq: number | null }[];
 }
 
 export interface SlownessWatch {
@@ -63,7 +63,7 @@ export function watchSlowness(sources: Sources): SlownessWatch {
     const own = [...slowDisk(self, before, now), ...saturatedExecution(self, before, now)];
     // Requests also wait at a replica whose own machine is slow.
     const primary = [...(own.length > 0 ? [] : busyPrimary(before, now)), ...slowPrimary(now.engine)];
-    const voters = now.claims.length + (now.engine.silence === undefined ? 1 : 0);
+    const voters = now.peerSlots.length + (now.engine.silence === undefined ? 1 : 0);
     // No primary can serve without a quorum, and a correct one lets debtors wait.
     const isJudged = voters >= quorum && sources.shares.delayedAgoMs > SAMPLES_KEPT * SAMPLE_MS;
     const slow = [
@@ -104,7 +104,7 @@ function sampleOf(sources: Sources): Sample {
     executionMs: measures.executionSeconds.sum * 1_000,
     pendingOldestMs: sources.pending.longestWaitMs,
     links: sources.peerStates().filter((link) => peers.some(({ replica }) => replica === link.replica)),
-    claims: peers,
+    peerSlots: peers,
   };
 }
 
@@ -167,9 +167,9 @@ function standingQueues(before: Sample, now: Sample): readonly SlowPart[] {
 
 function laggingPeers(earlier: Sample, now: Sample): readonly SlowPart[] {
   const head = now.engine.executedSeq;
-  // Idle peers report seldom, so their claims may be old.
+  // Idle peers report seldom, so what they last reported may be old.
   if (head === earlier.engine.executedSeq) return [];
-  return now.claims.flatMap(({ replica, executedSeq }) => {
+  return now.peerSlots.flatMap(({ replica, executedSeq }) => {
     if (executedSeq === null || executedSeq >= earlier.engine.executedSeq) return [];
     const text = `replica ${replica} does not keep up, and is ${counted(head - executedSeq, "slot")} behind`;
     return [{ part: "backup", replica, text }];

@@ -374,16 +374,16 @@ export function peersOf(
   head: number,
 ): readonly PeerStatus[] {
   const states = new Map(peerStates().map((state) => [state.replica, state]));
-  const claims = new Map(engine.peers?.map((peer) => [peer.replica, peer]));
+  const reported = new Map(engine.peers?.map((peer) => [peer.replica, peer]));
   return cluster.replicas
     .filter(({ id }) => id !== self)
     .map(({ id }) => {
       const state = states.get(id);
       const heard = heardMs.get(id);
-      const executedSeq = heard === undefined ? null : (claims.get(id)?.executedSeq ?? null);
+      const executedSeq = heard === undefined ? null : (reported.get(id)?.executedSeq ?? null);
       const up = connected.has(id);
       const differsAt = forks?.differsAt(id);
-      const mute = up ? claims.get(id)?.mute : undefined;
+      const mute = up ? reported.get(id)?.mute : undefined;
       return {
         replica: id,
         connected: up,
@@ -402,10 +402,10 @@ export function peersOf(
     });
 }
 
-/** Uses the (f + 1)-th highest claim. Up to f peers may claim anything, so a correct peer has executed that slot. */
+/** Uses the (f + 1)-th highest report. Up to f peers may claim anything, so a correct peer has executed that slot. */
 function behindOf(peers: readonly PeerStatus[], f: number, head: number): number {
-  const claims = peers
+  const reported = peers
     .flatMap(({ executedSeq }) => (executedSeq === null ? [] : [Number(executedSeq)]))
     .sort((a, b) => b - a);
-  return Math.max(0, (claims[f] ?? 0) - head);
+  return Math.max(0, (reported[f] ?? 0) - head);
 }

@@ -9,7 +9,7 @@ import type { Digest, Quorums, ReplicaId } from "@narses/core";
 import { FORK_HASHES_MAX, type ForkReport } from "@narses/core/internal";
 import { COMPARED_HASHES_KEPT } from "../limits.ts";
 
-export interface Claim {
+export interface HashReport {
   readonly seq: number;
   readonly hash: Digest;
   readonly fork?: ForkReport | undefined;
@@ -33,8 +33,10 @@ export interface Contradiction {
 }
 
 interface Peer {
-  /** The oldest and the newest claim above this replica's head. Without the oldest, a laggard would compare nothing. */
-  waiting: readonly Claim[];
+  /**
+   * The oldest and the newest report above this replica's head. Without the oldest, a laggard would compare nothing.
+   */
+  waiting: readonly HashReport[];
   agreedSeq: number;
   difference: Difference | undefined;
 }
@@ -46,13 +48,13 @@ export class Comparison {
   readonly #peers = new Map<ReplicaId, Peer>();
   #head = 0;
 
-  constructor(quorums: Pick<Quorums, "weak" | "strong">, head: Claim) {
+  constructor(quorums: Pick<Quorums, "weak" | "strong">, head: HashReport) {
     this.#quorums = quorums;
     this.reset(head);
   }
 
   /** Forgets this replica's own chain, and all that was compared with it. */
-  reset({ seq, hash }: Claim): void {
+  reset({ seq, hash }: HashReport): void {
     this.#hashes.clear();
     this.#peers.clear();
     this.contradiction = undefined;
@@ -60,29 +62,29 @@ export class Comparison {
     this.#head = seq;
   }
 
-  executed({ seq, hash }: Claim): void {
+  executed({ seq, hash }: HashReport): void {
     this.#hashes.set(seq, hash).delete(seq - COMPARED_HASHES_KEPT);
     this.#head = seq;
     for (const [replica, peer] of this.#peers) {
-      const [claim] = peer.waiting;
-      if (claim === undefined || claim.seq > seq) continue;
+      const [report] = peer.waiting;
+      if (report === undefined || report.seq > seq) continue;
       peer.waiting = peer.waiting.slice(1);
-      this.#compare(replica, peer, claim);
+      this.#compare(replica, peer, report);
     }
   }
 
   /** Adds the hash of a block from before the start. */
-  recalled({ seq, hash }: Claim): void {
+  recalled({ seq, hash }: HashReport): void {
     if (seq > this.#head - COMPARED_HASHES_KEPT) this.#hashes.set(seq, hash);
   }
 
-  reported(replica: ReplicaId, claim: Claim): void {
+  reported(replica: ReplicaId, report: HashReport): void {
     const peer = this.#peers.get(replica) ?? { waiting: [], agreedSeq: 0, difference: undefined };
     this.#peers.set(replica, peer);
-    // A peer whose head has gone back was restarted or repaired, so its higher claims are void.
-    const lower = peer.waiting.filter(({ seq }) => seq < claim.seq).slice(0, 1);
-    peer.waiting = claim.seq > this.#head ? [...lower, claim] : [];
-    if (claim.seq <= this.#head) this.#compare(replica, peer, claim);
+    // A peer whose head has gone back was restarted or repaired, so its higher reports are void.
+    const lower = peer.waiting.filter(({ seq }) => seq < report.seq).slice(0, 1);
+    peer.waiting = report.seq > this.#head ? [...lower, report] : [];
+    if (report.seq <= this.#head) this.#compare(replica, peer, report);
   }
 
   differenceWith(replica: ReplicaId): Difference | undefined {
@@ -105,7 +107,7 @@ export class Comparison {
     return hashes.reverse();
   }
 
-  #compare(replica: ReplicaId, peer: Peer, { seq, hash, fork }: Claim): void {
+  #compare(replica: ReplicaId, peer: Peer, { seq, hash, fork }: HashReport): void {
     const own = this.#hashes.get(seq);
     if (own === undefined) return;
     if (own === hash) {

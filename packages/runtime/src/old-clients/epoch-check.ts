@@ -71,7 +71,7 @@ export class EpochCheck {
   }
 
   /** A client of release 0.2 calls `epochs` only if the answer to `session` names an epoch that it does not know. */
-  epochToClaim(connection: ClientConnection, epoch: number): number {
+  epochToReport(connection: ClientConnection, epoch: number): number {
     return this.#needed === "0.2" && this.#unproven.has(connection) ? epoch + 1 : epoch;
   }
 
