@@ -121,7 +121,7 @@ export const RULE_MUTANTS: Readonly<Record<string, ChosenMutant>> = {
   E6: ["bundle", "storeBookkeepingOnly(tools, writes, orderedBundle, session)", "false"],
 
   B1: ["request", "!fitsOne(r) || r.queue.operations >= inFlight.operations", "true"],
-  B2: ["fair-choice", "inTurns(queue)", "queue.map((bundle) => [bundle])"],
+  B2: ["fair-choice", "inRounds(queue)", "queue.map((bundle) => [bundle])"],
   B3: ["verify", "this.knows(bundle)", "false"],
   B4: ["assembly", 'this.#options.send(to, { type: "fetch-bundles", seq, digest, bundles })', "undefined"],
   B5: ["pre-prepare", "slot.announced = { signed, sinceTick: r.tick, bundles: digests }", "undefined"],

@@ -36,10 +36,10 @@ export class Links {
     return this.#membership.replicas.filter((replica) => this.#connected.has(replica));
   }
 
-  /** Returns the connected replicas, rotated by `turn` to spread the load. Unresponsive replicas come last. */
-  inTurn(turn: number): readonly ReplicaId[] {
+  /** Returns the connected replicas, rotated by `rotation` to spread the load. Unresponsive replicas come last. */
+  rotated(rotation: number): readonly ReplicaId[] {
     const { connected } = this;
-    const first = turn % Math.max(1, connected.length);
+    const first = rotation % Math.max(1, connected.length);
     const all = [...connected.slice(first), ...connected.slice(0, first)];
     return [
       ...all.filter((replica) => !this.#quiet.has(replica)),

@@ -182,7 +182,7 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
 
   #listenToMembers(): void {
     this.#reporters = this.#members.replicas.map(newReporter);
-    for (const [turn, reporter] of this.#reporters.entries()) void this.#listen(reporter, turn);
+    for (const [position, reporter] of this.#reporters.entries()) void this.#listen(reporter, position);
   }
 
   /** Starts over with the members of a later epoch. Answers of the old members must not count with theirs. */
@@ -249,7 +249,7 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
   }
 
   /** Polls one replica, and pauses while the buffers are full. */
-  async #listen(reporter: Reporter, turn: number): Promise<void> {
+  async #listen(reporter: Reporter, position: number): Promise<void> {
     while (!this.#ended && this.#reporters.includes(reporter)) {
       if (this.#isFull(reporter)) {
         await this.#change();
@@ -259,7 +259,7 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
         reporter.through === undefined || this.#settled === undefined
           ? this.#settled
           : Math.max(reporter.through, this.#settled);
-      if (!(await this.#ask(reporter, after, this.#givesEvents(turn)))) await this.#pause();
+      if (!(await this.#ask(reporter, after, this.#givesEvents(position)))) await this.#pause();
     }
   }
 
@@ -274,8 +274,8 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
   }
 
   /** Only the first responsive replica sends the events. The others send digests. */
-  #givesEvents(turn: number): boolean {
-    return this.#reporters.findIndex(({ problem }) => problem === undefined) === turn;
+  #givesEvents(position: number): boolean {
+    return this.#reporters.findIndex(({ problem }) => problem === undefined) === position;
   }
 
   /** Asks one replica, and returns whether it gave a valid answer. */

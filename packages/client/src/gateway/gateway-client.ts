@@ -109,7 +109,7 @@ class HttpClient implements GatewayClient {
   readonly #live: LiveAnswers;
   #session: { readonly number: number; nextRid: number; usedMs: number } | undefined;
   /** Operations are sent one at a time, so each acknowledges the one before it. */
-  #turn: Promise<unknown> = Promise.resolve();
+  #previous: Promise<unknown> = Promise.resolve();
   /** How far the client's clock was behind the time of the last block that answered. */
   #clockLagMs = 0;
 
@@ -133,14 +133,14 @@ class HttpClient implements GatewayClient {
 
   async submit(operation: unknown, options: SubmitOptions = {}): Promise<Submitted> {
     conforming("operation", this.#options.app?.operation, operation);
-    const submitted = await this.#inTurn(encodeApply(this.epochs, operation, options.idempotencyKey), options);
+    const submitted = await this.#enqueue(encodeApply(this.epochs, operation, options.idempotencyKey), options);
     await this.#live.reach(submitted.seq);
     return submitted;
   }
 
   async query(question: unknown, options: SubmitOptions = {}): Promise<Submitted> {
     conforming("question", this.#options.app?.question, question);
-    return this.#inTurn(encodeOperation("query", question), options);
+    return this.#enqueue(encodeOperation("query", question), options);
   }
 
   live(question: unknown, listener: (answer: LiveAnswer) => unknown): () => void {
@@ -195,18 +195,18 @@ class HttpClient implements GatewayClient {
     learn(this.epochs, await fetchEpochs(this.#options, signal));
   }
 
-  #inTurn(operation: Operation, { signal: given, timeoutMs = TIMEOUT_MS_DEFAULT }: SubmitOptions): Promise<Submitted> {
+  #enqueue(operation: Operation, { signal: given, timeoutMs = TIMEOUT_MS_DEFAULT }: SubmitOptions): Promise<Submitted> {
     const { signal, end } = deadline(timeoutMs, [this.#closing.signal, given]);
     const patienceMs = this.#options.gateways.patienceFor(timeoutMs);
     const call: Call = { operation, startedMs: systemTimers.now(), patienceMs, deferrals: 0 };
-    const own = this.#turn
+    const own = this.#previous
       .then(() => this.#send(call, signal))
       .catch((error: unknown) => this.#firstResults.instead(error, operation, signal));
-    // The session is dropped before the next operation gets its turn, so that it is not signed for a closed one.
-    this.#turn = own.catch((error: unknown) => {
+    // The session is dropped before the next operation begins, so that it is not signed for a closed one.
+    this.#previous = own.catch((error: unknown) => {
       if (error instanceof NarsesError && ["IN_DOUBT", "NOT_EXECUTED"].includes(error.code)) this.#session = undefined;
     });
-    // The deadline also holds while an earlier operation has the turn.
+    // The deadline also holds while an earlier operation is under way.
     return untilAborted(own, signal)
       .finally(end)
       .catch((error: unknown) => {

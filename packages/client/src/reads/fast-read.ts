@@ -68,7 +68,7 @@ export interface FastReadOptions {
   readonly onAhead: (replica: ReplicaId, epoch: number) => void;
   readonly connected: readonly ReplicaId[];
   /** A counter that differs for each read, so that replicas take turns in sending the full result. */
-  readonly turn: number;
+  readonly rotation: number;
   /** Asks one replica, for the full result if `full` is true. Rejects if the replica does not answer in time. */
   readonly ask: (replica: ReplicaId, full: boolean) => Promise<unknown>;
   readonly onInvalid: (replica: ReplicaId, problem: string) => void;
@@ -76,7 +76,7 @@ export interface FastReadOptions {
 
 /** Resolves with the agreed value, or with the reason why the question must be ordered. It never rejects. */
 export function fastRead(options: FastReadOptions): Promise<Agreed | string> {
-  const { quorums, epoch, connected, turn, ask, onInvalid, onAhead } = options;
+  const { quorums, epoch, connected, rotation, ask, onInvalid, onAhead } = options;
   const { strong, weak } = quorums;
   if (connected.length < strong)
     return Promise.resolve(`${connected.length} replicas are connected, but a quorum of ${strong} is needed`);
@@ -106,7 +106,7 @@ export function fastRead(options: FastReadOptions): Promise<Agreed | string> {
     };
     connected.forEach((replica, i) => {
       // The client asks f + 1 replicas for the full result, so at least one of them is correct.
-      const full = (i + turn) % connected.length < weak;
+      const full = (i + rotation) % connected.length < weak;
       ask(replica, full).then(
         (answer) => {
           const vote = parseVote(replica, answer);

@@ -38,7 +38,7 @@ export class Reads {
   readonly #options: ReadsOptions;
   /** The number of unanswered fast reads. */
   #open = 0;
-  #turn = 0;
+  #rotation = 0;
   /** The replica that answered as leader when the presumed leader did not. */
   #leader: ReplicaId | undefined;
 
@@ -107,7 +107,7 @@ export class Reads {
     return {
       wanted,
       timers,
-      replicas: this.#options.links.inTurn(this.#turn++),
+      replicas: this.#options.links.rotated(this.#rotation++),
       patienceMs: timeouts.fastReadMs,
       ask: async (replica, signal) => {
         this.#throwIfClosed();
@@ -136,7 +136,7 @@ export class Reads {
     const asking: Omit<FastReadOptions, "connected" | "quorums"> = {
       epoch: { number: cluster.epoch, startSeq: start.seq },
       onAhead: this.#options.onAhead,
-      turn: this.#turn++,
+      rotation: this.#rotation++,
       ask: (replica, full) =>
         this.#options.calls.ask(
           replica,

@@ -58,7 +58,7 @@ export class FirstResults {
   readonly #publicKey: Uint8Array;
   readonly #fetch: (place: FirstUse) => Promise<Receipt>;
   /** Receipts are fetched one at a time. Each covers its whole bundle, so it often answers the next repeats too. */
-  #turn: Promise<unknown> = Promise.resolve();
+  #previous: Promise<unknown> = Promise.resolve();
   #last: Receipt | undefined;
 
   /** `fetch` must verify the receipt, but need not prove its position in the block. */
@@ -106,8 +106,8 @@ export class FirstResults {
       throw new NarsesError(KEY_CONFLICT, `${problem}; use a new key for each operation`, { seq: place.seq });
     }
     if (place.epoch < this.#epochs.first.cluster.epoch) throw resultLost(place, "the cluster was restored since");
-    const own = this.#turn.then(() => this.#receiptOf(place, idempotency, signal));
-    this.#turn = own.catch(() => undefined);
+    const own = this.#previous.then(() => this.#receiptOf(place, idempotency, signal));
+    this.#previous = own.catch(() => undefined);
     const receipt = await untilAborted(own, signal);
     const certified = { seq: receipt.header.seq, block: blockHash(hasher, receipt.header), receipt };
     const result = receipt.results[receipt.operation] as Uint8Array;

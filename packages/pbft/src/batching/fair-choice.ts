@@ -31,13 +31,13 @@ export function pick(r: Replica): readonly Bundle[] {
   const goal = batchGoal(r);
   if (fitsOne(r) && isBelow(amountOf(r, eligible), goal)) return eligible;
   const { batchBytesMax, batchOperationsMax } = r.config.parameters;
-  const turns = inTurns(queue);
+  const rounds = inRounds(queue);
   const oldest = eligible.filter((bundle) => bundle === priorityRequest || bundle === queue[0]);
-  const leading = [...oldest, ...lightest(r, turns[0]?.slice(1) ?? [], goal)];
+  const leading = [...oldest, ...lightest(r, rounds[0]?.slice(1) ?? [], goal)];
   const picked: Bundle[] = [];
   const amount = { operations: 0, bytes: 0 };
   let bytes = 0;
-  for (const bundle of new Set([...leading, ...turns.flat()])) {
+  for (const bundle of new Set([...leading, ...rounds.flat()])) {
     if (picked.length >= leading.length && !isBelow(amount, goal)) break;
     bytes += bundle.bytes.length;
     amount.bytes += inlineBytes(r, bundle);
@@ -68,16 +68,16 @@ function lightest(r: Replica, bundles: readonly Bundle[], goal: Amount): readonl
 }
 
 /** Returns each client's first bundle, then each client's second, and so on. */
-function inTurns(queue: readonly Bundle[]): readonly (readonly Bundle[])[] {
+function inRounds(queue: readonly Bundle[]): readonly (readonly Bundle[])[] {
   const clients = new Map<ClientId, Bundle[]>();
   for (const bundle of queue) {
     const own = clients.get(bundle.client);
     if (own === undefined) clients.set(bundle.client, [bundle]);
     else own.push(bundle);
   }
-  const turns: Bundle[][] = [];
+  const rounds: Bundle[][] = [];
   for (const own of clients.values()) {
-    for (const [turn, bundle] of own.entries()) (turns[turn] ??= []).push(bundle);
+    for (const [round, bundle] of own.entries()) (rounds[round] ??= []).push(bundle);
   }
-  return turns;
+  return rounds;
 }

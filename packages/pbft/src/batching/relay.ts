@@ -51,8 +51,8 @@ export function relayOldest(r: Replica, waitedTicksMin = 0): void {
     const waited = r.tick - waiting.sinceTick;
     if (relayed++ >= RELAYED_AT_ONCE_MAX || waited < waitedTicksMin) return;
     // Later bundles must not use up the share of the oldest, because the primary is judged by that one.
-    const hasTurn = hasShareLeft(r) || (relayed === 1 && !waiting.wasRelayed);
-    if (!isLarge(r, waiting.bundle) || (waited >= largeWaitTicks && hasTurn)) relay(r, waiting);
+    const mayRelay = hasShareLeft(r) || (relayed === 1 && !waiting.wasRelayed);
+    if (!isLarge(r, waiting.bundle) || (waited >= largeWaitTicks && mayRelay)) relay(r, waiting);
   }
 }
 

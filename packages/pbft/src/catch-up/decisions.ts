@@ -96,8 +96,8 @@ export function answerForBase(r: Replica, from: ReplicaId, peer: Peer, status: S
  * a correct one. An idle replica is asked too seldom to wait for its turn (see status-schedule.ts).
  */
 export function answerDecisions(r: Replica, from: ReplicaId, peer: Peer, status: Status): void {
-  const turn = Math.floor(r.tick / r.config.parameters.statusIntervalTicks);
-  const rank = (((r.self - from + turn) % n(r)) + n(r)) % n(r);
+  const interval = Math.floor(r.tick / r.config.parameters.statusIntervalTicks);
+  const rank = (((r.self - from + interval) % n(r)) + n(r)) % n(r);
   if (rank > weak(r) && !(isCompact(r) && hasBeenIdle(r))) return;
   if (isSettling(r, status) || wasSent(r, peer, status, DECISIONS_AGAIN_INTERVALS)) return;
   if (isMerelyDistant(r, peer, status)) return;

@@ -81,9 +81,9 @@ export function onFetchBundles(r: Replica, from: ReplicaId, { seq, digest, bundl
  * hold any certified payload, and one answer is enough.
  */
 export function askForPayload(r: Replica, digest: Digest): void {
-  const turn = Math.floor(r.tick / r.config.parameters.statusIntervalTicks);
+  const interval = Math.floor(r.tick / r.config.parameters.statusIntervalTicks);
   for (let i = 0; i < weak(r); i++) {
-    const offset = 1 + ((turn * weak(r) + i) % (n(r) - 1));
+    const offset = 1 + ((interval * weak(r) + i) % (n(r) - 1));
     emit(r, { type: "send", to: replicaId((r.self + offset) % n(r)), message: { type: "fetch-batch", digest } });
   }
 }

@@ -97,7 +97,7 @@ function nextReceiver(r: Replica, isIdle: boolean): ReplicaId | "all" {
   const { telling } = r;
   const isKnown = telling.told?.view === r.view && telling.told.seq === r.executed;
   if (isIdle && isKnown && isSparing(r) && !isPrimary(r))
-    return replicaId((r.self + 1 + (telling.turns++ % (n(r) - 1))) % n(r));
+    return replicaId((r.self + 1 + (telling.singleSends++ % (n(r) - 1))) % n(r));
   telling.told = isIdle ? { view: r.view, seq: r.executed } : undefined;
   return "all";
 }

@@ -14,7 +14,7 @@ import { emit, isPrimary, n, primary, type Replica } from "../state/state.ts";
 const ALL_RELAY_REPLICAS_MAX = 7;
 
 /** Counts an answer to the peer. One in every n is this replica's turn, however seldom the peer asks. */
-function takeTurn(r: Replica, to: ReplicaId, peer: Peer): boolean {
+function countAnswer(r: Replica, to: ReplicaId, peer: Peer): boolean {
   if (n(r) <= ALL_RELAY_REPLICAS_MAX) return true;
   peer.viewAnswers++;
   return (to + peer.viewAnswers) % n(r) === r.self;
@@ -26,7 +26,7 @@ function takeTurn(r: Replica, to: ReplicaId, peer: Peer): boolean {
  */
 export function answerView(r: Replica, to: ReplicaId, peer: Peer, status: Status): void {
   if (status.view > r.view || (status.view === r.view && status.active)) return;
-  const mayRelay = takeTurn(r, to, peer);
+  const mayRelay = countAnswer(r, to, peer);
   if (r.active) {
     if (r.newView !== undefined && (mayRelay || isPrimary(r)))
       emit(r, { type: "send", to, message: { type: "new-view", signed: r.newView } });

@@ -86,7 +86,7 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
     window: freshWindow(config),
     peers,
     lastStatusTick: NEVER,
-    telling: { busyTick: 0, told: undefined, turns: 0, asked: undefined },
+    telling: { busyTick: 0, told: undefined, singleSends: 0, asked: undefined },
     pulledSeq: executed,
     pulledTick: 0,
     trail: { older: Infinity, newer: Infinity, tick: 0 },

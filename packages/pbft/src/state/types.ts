@@ -178,7 +178,7 @@ export interface Telling {
   /** The position in the last periodic STATUS that went to everybody. */
   told: Position | undefined;
   /** How many periodic STATUS messages went to a single peer. */
-  turns: number;
+  singleSends: number;
   /** The last time that this replica asked the few peers that claim to be ahead, and how long it waits since. */
   asked: { readonly executed: SeqNum; readonly tick: number; readonly waitTicks: number } | undefined;
 }

@@ -77,13 +77,13 @@ class ClientChannel implements Channel {
   readonly sources: Map<ClientConnection, Source> = new Map();
   readonly #share = new Share();
   /** The connections that have unread frames, in the order in which they are served. */
-  readonly #turns = new Set<ClientConnection>();
+  readonly #rotation = new Set<ClientConnection>();
   #frames = 0;
   #bytes = 0;
 
   get ready(): boolean {
     if (this.#frames === 0) return false;
-    for (const connection of this.#turns) if (this.sources.get(connection)?.ready === true) return true;
+    for (const connection of this.#rotation) if (this.sources.get(connection)?.ready === true) return true;
     return false;
   }
 
@@ -105,7 +105,7 @@ class ClientChannel implements Channel {
     }
     source.queue.push(item, CLIENT_QUEUE_FRAMES_MAX, CLIENT_QUEUE_BYTES_MAX);
     this.#count(item, 1);
-    this.#turns.add(connection);
+    this.#rotation.add(connection);
     return true;
   }
 
@@ -114,7 +114,7 @@ class ClientChannel implements Channel {
     if (source === undefined) return;
     for (let item = source.queue.shift(); item !== undefined; item = source.queue.shift()) this.#count(item, -1);
     this.sources.delete(connection);
-    this.#turns.delete(connection);
+    this.#rotation.delete(connection);
   }
 
   begin(): void {
@@ -123,14 +123,14 @@ class ClientChannel implements Channel {
 
   next(): Frame | undefined {
     if (this.#frames === 0) return undefined;
-    for (const connection of this.#turns) {
+    for (const connection of this.#rotation) {
       const source = this.sources.get(connection);
       const item = source?.ready === true ? source.queue.peek() : undefined;
       if (source === undefined || item === undefined) continue;
       if (!this.#share.allows(item)) return undefined;
-      this.#turns.delete(connection);
+      this.#rotation.delete(connection);
       this.#count(source.queue.shift(), -1);
-      if (source.queue.length > 0) this.#turns.add(connection);
+      if (source.queue.length > 0) this.#rotation.add(connection);
       return item;
     }
     return undefined;

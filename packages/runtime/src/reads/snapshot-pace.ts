@@ -23,7 +23,7 @@ export class SnapshotPace {
   }
 
   /** Gathers one answer after all earlier ones, as soon as the rate and the share of time allow it. */
-  inTurn<T extends { readonly bytes: number }>(gather: () => Promise<T>): Promise<T> {
+  enqueue<T extends { readonly bytes: number }>(gather: () => Promise<T>): Promise<T> {
     const answer = this.#queue.then(async () => {
       const waitMs = Math.max(this.#paidMs - this.#nowMs(), this.time.waitMs);
       if (waitMs > 0) await this.#pause(waitMs);

@@ -143,7 +143,7 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
   async function pages(open: Held, read: () => Promise<Gathered>): Promise<unknown> {
     const readIfHeld = (): Promise<Gathered> =>
       held.has(open) ? read() : Promise.reject(notHeld(open.checkpoint.seq));
-    const answer = open.queue.then(() => pace.inTurn(readIfHeld));
+    const answer = open.queue.then(() => pace.enqueue(readIfHeld));
     open.queue = ended(answer);
     return (await answer).toAnswer();
   }

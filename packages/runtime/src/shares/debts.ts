@@ -97,10 +97,10 @@ export class Debts {
   }
 
   /**
-   * Charges for a bundle whose turn has come. All debts first fall by that of its payer. What the others were repaid
+   * Charges for a heavy bundle that passes now. All debts first fall by that of its payer. What the others were repaid
    * while it waited without a debt counts in its favour, or payers of long bundles would get less than their share.
    */
-  chargeInTurn(account: Account, ms: number): void {
+  chargeWhenServed(account: Account, ms: number): void {
     const creditMs = Math.max(0, this.#repaidMs - account.dueMs);
     this.#repaidMs = Math.max(this.#repaidMs, account.dueMs);
     this.charge(account, Math.max(0, ms - creditMs));

@@ -342,7 +342,7 @@ export class FairShare {
     // Most overdue bundles will be deferred, and take next to no time.
     ticket.chargedMs = way === "overdue" ? 0 : predictedMs;
     if (way === "heavy") {
-      this.#debts.chargeInTurn(account, predictedMs);
+      this.#debts.chargeWhenServed(account, predictedMs);
       this.#pace.open(bundle.digest, predictedMs, this.#freeMs);
     } else {
       this.#debts.charge(account, ticket.chargedMs);
