@@ -6,7 +6,7 @@ export { approvalIn } from "./executor/app-version.ts";
 export { noteWhileLoading, watchLoading, type LoadFinding } from "./guard/loading.ts";
 export { wouldReconfigure } from "./reconfiguration/approved.ts";
 export { keyHoldersIn } from "./sessions/key-counts.ts";
-export type { EpochRules } from "./reconfiguration/change.ts";
+export type { CurrentEpoch } from "./reconfiguration/change.ts";
 export { isolated, withOwnGlobals } from "./executor/globals.ts";
 export { noteReloader } from "./guard/fresh.ts";
 export { APP_KEY_BYTES_MAX } from "./state/state-keys.ts";

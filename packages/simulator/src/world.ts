@@ -20,7 +20,7 @@ import { FeatureWatch } from "./features/watch.ts";
 import { formatEffect, formatInput } from "./format/format.ts";
 import { Administrator } from "./epochs/administrator.ts";
 import { firstKey } from "./epochs/changes.ts";
-import { changesBetween, EpochBook, type EpochRules, firstEpoch } from "./epochs/book.ts";
+import { changesBetween, EpochBook, type EpochSettings, firstEpoch } from "./epochs/book.ts";
 import type { ClientKey, Keyring, Toolkit } from "./engine/keyring.ts";
 import { Network } from "./links/network.ts";
 import type { NodeIdentity, SimNode, WatchedDisk, WatchedLog } from "./node.ts";
@@ -174,12 +174,12 @@ export abstract class World {
   }
 
   /** Records that a correct replica has reached an epoch. Returns whether it is the first to do so. */
-  protected enter(rules: EpochRules): boolean {
+  protected enter(settings: EpochSettings): boolean {
     const before = this.book.current;
-    if (!this.book.add(rules)) return false;
+    if (!this.book.add(settings)) return false;
     this.note(
       undefined,
-      `# epoch ${rules.number} begins after n${rules.base}: ${changesBetween(before, rules).join(", ")}`,
+      `# epoch ${settings.number} begins after n${settings.base}: ${changesBetween(before, settings).join(", ")}`,
     );
     return true;
   }

@@ -1,4 +1,4 @@
-/** Tells which rules come with the parameter `executionVersion`. */
+/** Tells which behaviour comes with the parameter `executionVersion`. */
 import type { ClusterConfig } from "./config.ts";
 import { traitsOf } from "./engines.ts";
 import type { Parameters } from "./parameters.ts";

@@ -159,7 +159,7 @@ export interface Parameters {
    */
   readonly pageLog?: boolean;
   /**
-   * The version of Narses' own rules for executing blocks. New clusters have version 2. It gives every large request
+   * The version of the way in which Narses executes blocks. New clusters have version 2. It gives every large request
    * that fails its schema the same result, and the replicas compare their block hashes as they go. A primary can then
    * neither keep deferring an operation, nor hold a signed one back until its idempotency key has expired.
    */

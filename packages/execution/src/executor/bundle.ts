@@ -2,7 +2,7 @@
 import type { Bundle, ClientId, Digest, Operation, Parameters, SeqNum } from "@narses/core";
 import { hasVersion2 } from "@narses/core/internal";
 import { asRepeated } from "@narses/wire";
-import type { EpochRules } from "../reconfiguration/change.ts";
+import type { CurrentEpoch } from "../reconfiguration/change.ts";
 import type { DecodedSessions } from "../sessions/decoded-sessions.ts";
 import { DecodedValues } from "../state/decoded-values.ts";
 import { KEPT_RESULT_BYTES_MAX } from "../limits.ts";
@@ -53,7 +53,7 @@ interface OrderedBundle {
 }
 
 export interface Tools extends DueOptions {
-  readonly epoch?: EpochRules | undefined;
+  readonly epoch?: CurrentEpoch | undefined;
   readonly table: SessionTable;
   readonly sessions: DecodedSessions;
 }

@@ -27,7 +27,7 @@ import { hasVersion2, rulesAt, requireKnownParameters } from "@narses/core/inter
 import { merkleRoot, merkleTree, type MerkleTree } from "@narses/crypto";
 import { blockHash, resultLeaves } from "@narses/wire";
 import { appVersionIn, upgradeApp } from "./app-version.ts";
-import type { EpochRules } from "../reconfiguration/change.ts";
+import type { CurrentEpoch } from "../reconfiguration/change.ts";
 import { DecodedSessions } from "../sessions/decoded-sessions.ts";
 import { runDue, type FailedTimer } from "./due.ts";
 import type { Intercept } from "./intercept.ts";
@@ -88,8 +88,8 @@ export interface ExecutorOptions {
   readonly parameters: Parameters;
   readonly logger: Logger;
   readonly head: Head;
-  /** The rules that reconfigurations are checked against. If absent, every reconfiguration is rejected. */
-  readonly epoch?: EpochRules | undefined;
+  /** The epoch that reconfigurations are checked against. If absent, every reconfiguration is rejected. */
+  readonly epoch?: CurrentEpoch | undefined;
   readonly intercept?: Intercept | undefined;
   /** Replaces `SHARED_VALUES_BYTES_MAX`. No result depends on it. */
   readonly sharedBytes?: number | undefined;

@@ -23,7 +23,7 @@ import {
 } from "@narses/core";
 import { plainRefusalOf } from "@narses/core/internal";
 import { decodePart, decodePayload, encodePayload, encodeResult, withEvents, type OperationResult } from "@narses/wire";
-import { runChange, type EpochRules } from "../reconfiguration/change.ts";
+import { runChange, type CurrentEpoch } from "../reconfiguration/change.ts";
 import { membershipOf } from "../reconfiguration/membership.ts";
 import { endLease, leaseReader, leaseStore, useLease, type StoreLease } from "../state/app-store.ts";
 import { appVersionIn } from "./app-version.ts";
@@ -59,8 +59,8 @@ export interface BundleContext {
   readonly bundle: Pick<Bundle, "client" | "publicKey" | "ridFirst">;
   /** The id of the timer that runs the operation. Undefined when a client submitted the operation. */
   readonly timer?: string;
-  /** The rules that reconfigurations are checked against. If absent, every reconfiguration is rejected. */
-  readonly epoch?: EpochRules | undefined;
+  /** The epoch that reconfigurations are checked against. If absent, every reconfiguration is rejected. */
+  readonly epoch?: CurrentEpoch | undefined;
   /** Returns the random number generator for the operation at this index of the bundle. */
   readonly random: (operation: number) => () => number;
 }

@@ -3,7 +3,7 @@ import { seqNum, type BlockHeader, type Operation, type StateStore } from "@nars
 import { approversOf, signersOf } from "@narses/membership/internal";
 import { decodePayload } from "@narses/wire";
 import { Overlay } from "../state/overlay.ts";
-import { changeSchema, nextEpochOf, runChange, type EpochRules } from "./change.ts";
+import { changeSchema, nextEpochOf, runChange, type CurrentEpoch } from "./change.ts";
 
 /**
  * Returns whether the operation would end the epoch if it ran directly after `head`. The state stays as it is. A
@@ -12,17 +12,17 @@ import { changeSchema, nextEpochOf, runChange, type EpochRules } from "./change.
 export function wouldReconfigure(
   { kind, payload }: Operation,
   state: StateStore,
-  rules: EpochRules,
+  current: CurrentEpoch,
   head: BlockHeader,
 ): boolean {
-  const decoded = kind === "change" && nextEpochOf(state, rules) === undefined ? decodePayload(payload) : undefined;
+  const decoded = kind === "change" && nextEpochOf(state, current) === undefined ? decodePayload(payload) : undefined;
   const change = decoded?.ok === true ? changeSchema.safeParse(decoded.value).data : undefined;
   if (change === undefined) return false;
-  const { keys, needed } = approversOf(rules.cluster);
+  const { keys, needed } = approversOf(current.cluster);
   const signatures = keys.flatMap((key) => change.signatures.find((one) => one.key === key) ?? []);
   const approved = { ...change, signatures };
-  if (signatures.length < needed || signersOf(rules.clusterId, approved).length < needed) return false;
+  if (signatures.length < needed || signersOf(current.clusterId, approved).length < needed) return false;
   const draft = new Overlay(state);
-  runChange(draft, seqNum(head.seq + 1), approved, rules, head.timestampMs);
-  return nextEpochOf(draft, rules) !== undefined;
+  runChange(draft, seqNum(head.seq + 1), approved, current, head.timestampMs);
+  return nextEpochOf(draft, current) !== undefined;
 }

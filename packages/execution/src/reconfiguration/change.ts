@@ -36,7 +36,7 @@ import { WITHDRAWALS_MAX } from "../limits.ts";
 import { forgetWithdrawals, hasWithdrawn, recordWithdrawal, type ChangeState } from "./withdrawals.ts";
 
 /** The facts about the current epoch that a reconfiguration is validated against. */
-export interface EpochRules {
+export interface CurrentEpoch {
   readonly clusterId: Digest;
   /** The configuration of the current epoch. */
   readonly cluster: ClusterConfig;
@@ -63,7 +63,7 @@ const rejected = (code: string, message: string): Uint8Array =>
   encodeResult({ status: "rejected", code, message, data: {} });
 
 /** Returns the next epoch as recorded in the state, or undefined if no reconfiguration has been decided. */
-export function nextEpochOf(state: StateReader, { cluster }: Pick<EpochRules, "cluster">): NextEpoch | undefined {
+export function nextEpochOf(state: StateReader, { cluster }: Pick<CurrentEpoch, "cluster">): NextEpoch | undefined {
   const bytes = state.get(epochKey(cluster.epoch + 1));
   return bytes === undefined ? undefined : decodeNextEpoch(bytes);
 }
@@ -72,7 +72,7 @@ export function nextEpochOf(state: StateReader, { cluster }: Pick<EpochRules, "c
  * Returns the first view of the next epoch, chosen so that its primary is a replica that stays. A joining replica must
  * fetch the state before it can propose, so as primary it would stall the cluster until a view change.
  */
-function firstViewAfter({ cluster, start }: EpochRules, { replicas }: ClusterConfig): View {
+function firstViewAfter({ cluster, start }: CurrentEpoch, { replicas }: ClusterConfig): View {
   let first = view(start.firstView + VIEWS_PER_EPOCH);
   const stays = (id: number): boolean => replicas[id]?.publicKey === cluster.replicas[id]?.publicKey;
   // The loop ends because validation has shown that a quorum of replicas stays.
@@ -106,7 +106,7 @@ function addsNewerSetting({ config }: ClusterChange, cluster: ClusterConfig): bo
   }
 }
 
-function approversWhoSigned({ cluster, clusterId }: EpochRules, change: ClusterChange): readonly string[] {
+function approversWhoSigned({ cluster, clusterId }: CurrentEpoch, change: ClusterChange): readonly string[] {
   const { keys } = approversOf(cluster);
   return signersOf(clusterId, { ...change, signatures: change.signatures.filter(({ key }) => keys.includes(key)) });
 }
@@ -137,23 +137,23 @@ export function runChange(
   state: ChangeState,
   seq: SeqNum,
   value: unknown,
-  rules: EpochRules | undefined,
+  current: CurrentEpoch | undefined,
   nowMs: number,
 ): Uint8Array {
   const change = changeSchema.safeParse(value);
-  if (rules === undefined || !change.success) return rejected("CHANGE_INVALID", "this is no change of a cluster");
-  const { cluster, clusterId } = rules;
-  const planned = nextEpochOf(state, rules);
+  if (current === undefined || !change.success) return rejected("CHANGE_INVALID", "this is no change of a cluster");
+  const { cluster, clusterId } = current;
+  const planned = nextEpochOf(state, current);
   if (planned !== undefined)
     return rejected("CHANGE_PENDING", `another change is decided, and holds after slot ${planned.from}`);
   const withdrawal = parseWithdrawal(change.data);
   if (withdrawal !== undefined) {
-    const [signer] = change.data.signatures.length === 1 ? approversWhoSigned(rules, change.data) : [];
+    const [signer] = change.data.signatures.length === 1 ? approversWhoSigned(current, change.data) : [];
     return signer === undefined ? notUnderstood() : runWithdrawal(state, signer, withdrawal, cluster, nowMs);
   }
   const hasTerms = termsOf(change.data).config !== change.data.config;
   const isNewToRelease02 = hasTerms || addsNewerSetting(change.data, cluster);
-  if (isNewToRelease02 && approversWhoSigned(rules, change.data).length < approversOf(cluster).needed)
+  if (isNewToRelease02 && approversWhoSigned(current, change.data).length < approversOf(cluster).needed)
     return notUnderstood();
   const id = changeIdOf(change.data);
   const judged = judgeChange(
@@ -181,7 +181,7 @@ export function runChange(
     state.splitPages?.(pageSplitBytes, [...retired, epochKey(next.epoch), restrictedEpochKey(next.epoch)]);
   for (const key of retired) state.put(key, HELD);
   forgetWithdrawals(state, cluster);
-  const record = encodeNextEpoch({ from, firstView: firstViewAfter(rules, next), config: next });
+  const record = encodeNextEpoch({ from, firstView: firstViewAfter(current, next), config: next });
   state.put(epochKey(next.epoch), record);
   if (next.reads !== undefined) state.put(restrictedEpochKey(next.epoch), record);
   return encodeResult({ status: "ok", value: { epoch: next.epoch, lastSlot: from } });

@@ -46,7 +46,7 @@ export interface Synchroniser {
 }
 
 /** The part of the configuration that the synchroniser needs. */
-type Rules = Pick<EngineConfig, "quorums" | "parameters">;
+type Config = Pick<EngineConfig, "quorums" | "parameters">;
 
 export const freshSynchroniser = (view: View, active: boolean): Synchroniser => ({
   view,
@@ -80,8 +80,8 @@ export function begin(s: Synchroniser, view: View): void {
  * Applies the join rule and returns the view to ask for, if any. `others` holds the highest view that each other
  * replica has asked for.
  */
-export function viewToJoin(s: Synchroniser, rules: Rules, others: readonly View[]): View | undefined {
-  const target = [...others].sort((a, b) => b - a)[rules.quorums.weak - 1];
+export function viewToJoin(s: Synchroniser, config: Config, others: readonly View[]): View | undefined {
+  const target = [...others].sort((a, b) => b - a)[config.quorums.weak - 1];
   return target !== undefined && target > s.view ? target : undefined;
 }
 
@@ -89,25 +89,25 @@ export function viewToJoin(s: Synchroniser, rules: Rules, others: readonly View[
  * Starts the new-view timer once a quorum has asked for the current view or a later one. `asked` holds the highest view
  * that each replica has asked for, including this replica.
  */
-export function considerEntry(s: Synchroniser, rules: Rules, asked: readonly View[], tick: number): void {
+export function considerEntry(s: Synchroniser, config: Config, asked: readonly View[], tick: number): void {
   if (s.active || s.quorumTick !== undefined) return;
-  if (asked.filter((view) => view >= s.view).length >= rules.quorums.strong) s.quorumTick = tick;
+  if (asked.filter((view) => view >= s.view).length >= config.quorums.strong) s.quorumTick = tick;
 }
 
 /**
  * Returns the ticks until the NEW-VIEW is overdue, or undefined if the view is active or no quorum has asked for it.
  */
-export function newViewTicksLeft(s: Synchroniser, rules: Rules, tick: number): number | undefined {
+export function newViewTicksLeft(s: Synchroniser, config: Config, tick: number): number | undefined {
   if (s.active || s.quorumTick === undefined) return undefined;
-  return s.quorumTick + scaled(s, rules.parameters.viewChangeTimeoutTicks) - tick;
+  return s.quorumTick + scaled(s, config.parameters.viewChangeTimeoutTicks) - tick;
 }
 
 /** Applies the current backoff to a timeout. */
 export const scaled = (s: Pick<Synchroniser, "backoff">, ticks: number): number => ticks * 2 ** s.backoff;
 
 /** Doubles the timeouts after a wasted view, one that did not begin in time or served nothing for a whole timeout. */
-export function lengthen(s: Synchroniser, rules: Rules): void {
-  s.backoff = Math.min(s.backoff + 1, rules.parameters.backoffExponentMax);
+export function lengthen(s: Synchroniser, config: Config): void {
+  s.backoff = Math.min(s.backoff + 1, config.parameters.backoffExponentMax);
 }
 
 /**
@@ -115,8 +115,8 @@ export function lengthen(s: Synchroniser, rules: Rules): void {
  * shrink only if twice `took` still fits into them. Otherwise they would be too short again at once, and a view would
  * be wasted every few slots.
  */
-export function shorten(s: Synchroniser, rules: Rules, took: number): void {
+export function shorten(s: Synchroniser, config: Config, took: number): void {
   const smaller = Math.floor(s.backoff / 2);
-  const { requestTimeoutTicks, viewChangeTimeoutTicks } = rules.parameters;
+  const { requestTimeoutTicks, viewChangeTimeoutTicks } = config.parameters;
   if (2 * took <= Math.min(requestTimeoutTicks, viewChangeTimeoutTicks) * 2 ** smaller) s.backoff = smaller;
 }

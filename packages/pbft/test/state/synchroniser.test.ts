@@ -49,12 +49,12 @@ describe("contract", () => {
         fc.array(arbView, { maxLength: 13 }),
         fc.array(arbView, { maxLength: 13 }),
         fc.nat(9).map(view),
-        (rules, lies, others, own) => {
-          const { n, f } = rules.quorums;
+        (config, lies, others, own) => {
+          const { n, f } = config.quorums;
           const correct = others.slice(0, Math.max(0, n - f - 1));
-          const target = viewToJoin(freshSynchroniser(own, true), rules, [...lies.slice(0, f), ...correct]);
+          const target = viewToJoin(freshSynchroniser(own, true), config, [...lies.slice(0, f), ...correct]);
           if (target !== undefined) expect(Math.max(...correct)).toBeGreaterThanOrEqual(target);
-          expect(viewToJoin(freshSynchroniser(own, true), rules, lies.slice(0, f))).toBeUndefined();
+          expect(viewToJoin(freshSynchroniser(own, true), config, lies.slice(0, f))).toBeUndefined();
         },
       ),
     );
@@ -66,52 +66,52 @@ describe("contract", () => {
         arbCluster,
         fc.integer({ min: 1, max: 1_000 }),
         fc.array(fc.nat(50), { minLength: 13, maxLength: 13 }),
-        (rules, v, above) => {
-          const others = above.slice(0, rules.quorums.weak).map((more) => view(v + more));
-          expect(viewToJoin(freshSynchroniser(view(0), true), rules, others)).toBe(Math.min(...others));
+        (config, v, above) => {
+          const others = above.slice(0, config.quorums.weak).map((more) => view(v + more));
+          expect(viewToJoin(freshSynchroniser(view(0), true), config, others)).toBe(Math.min(...others));
         },
       ),
     );
   });
 
   test("the new-view timer starts once, when a quorum has asked for this view or later, and stops when the view is active", () => {
-    const rules = configOf(0, 4);
+    const config = configOf(0, 4);
     const s = freshSynchroniser(view(0), true);
     ask(s, view(2));
-    considerEntry(s, rules, [view(2), view(1), view(7)], 10);
-    expect(newViewTicksLeft(s, rules, 10)).toBeUndefined();
-    considerEntry(s, rules, [view(2), view(2), view(7)], 12);
-    considerEntry(s, rules, [view(2), view(2), view(7)], 15);
-    expect(newViewTicksLeft(s, rules, 15)).toBe(5);
+    considerEntry(s, config, [view(2), view(1), view(7)], 10);
+    expect(newViewTicksLeft(s, config, 10)).toBeUndefined();
+    considerEntry(s, config, [view(2), view(2), view(7)], 12);
+    considerEntry(s, config, [view(2), view(2), view(7)], 15);
+    expect(newViewTicksLeft(s, config, 15)).toBe(5);
     begin(s, view(2));
-    expect(newViewTicksLeft(s, rules, 15)).toBeUndefined();
+    expect(newViewTicksLeft(s, config, 15)).toBeUndefined();
   });
 
   test("6 growth: each wasted view doubles every timeout, up to the cap", () => {
-    const rules = configOf(0, 4);
+    const config = configOf(0, 4);
     const s = freshSynchroniser(view(0), true);
     const waits = Array.from({ length: 5 }, () => {
       const wait = scaled(s, 7);
-      lengthen(s, rules);
+      lengthen(s, config);
       return wait;
     });
     expect(waits).toEqual([7, 14, 28, 56, 56]);
   });
 
   test("7 recovery: after an outage of any length, k is back at 0 within log2(cap) + 1 slots of a fast view", () => {
-    const rules = configOf(0, 4, { backoffExponentMax: 20 });
+    const config = configOf(0, 4, { backoffExponentMax: 20 });
     const s = { ...freshSynchroniser(view(0), true), backoff: 20 };
     let slots = 0;
-    for (; s.backoff > 0 && slots < 100; slots++) shorten(s, rules, 1);
+    for (; s.backoff > 0 && slots < 100; slots++) shorten(s, config, 1);
     expect(slots).toBe(5);
   });
 
   test("7 recovery: timeouts never shrink below twice what a slot takes", () => {
     fc.assert(
       fc.property(fc.nat(20), fc.nat(5_000), (backoff, took) => {
-        const rules = configOf(0, 4, { backoffExponentMax: 20 });
+        const config = configOf(0, 4, { backoffExponentMax: 20 });
         const s = { ...freshSynchroniser(view(0), true), backoff };
-        for (let i = 0; i < 30; i++) shorten(s, rules, took);
+        for (let i = 0; i < 30; i++) shorten(s, config, took);
         if (s.backoff < backoff) expect(scaled(s, 8)).toBeGreaterThanOrEqual(2 * took);
       }),
     );
@@ -133,7 +133,7 @@ interface World {
 const STATUS_TICKS = 3;
 
 class Model {
-  readonly rules;
+  readonly config;
   readonly correct: { readonly s: Synchroniser; readonly asked: Map<number, View>; activeTick: number }[];
   private readonly mail = new Map<number, (() => void)[]>();
   private readonly world: World;
@@ -141,7 +141,7 @@ class Model {
 
   constructor(world: World) {
     this.world = world;
-    this.rules = configOf(0, 3 * world.f + 1, {
+    this.config = configOf(0, 3 * world.f + 1, {
       requestTimeoutTicks: 10,
       viewChangeTimeoutTicks: 8,
       backoffExponentMax: 7,
@@ -182,7 +182,7 @@ class Model {
     me.asked.set(from, asked);
     const target = viewToJoin(
       me.s,
-      this.rules,
+      this.config,
       [...me.asked].filter(([sender]) => sender !== id).map(([, v]) => v),
     );
     if (target !== undefined) this.leave(id, target, tick);
@@ -193,7 +193,7 @@ class Model {
     if (
       begun < me.s.view ||
       (begun === me.s.view && me.s.active) ||
-      primaryOf(begun, this.rules.quorums.n) >= this.correct.length
+      primaryOf(begun, this.config.quorums.n) >= this.correct.length
     )
       return;
     begin(me.s, begun);
@@ -208,13 +208,13 @@ class Model {
       for (let byzantine = 0; byzantine < f; byzantine++)
         if (random() < 0.1)
           this.onAsked(id, this.correct.length + byzantine, view(Math.floor(random() ** 4 * 1e9)), tick);
-      considerEntry(me.s, this.rules, [...me.asked.values()], tick);
+      considerEntry(me.s, this.config, [...me.asked.values()], tick);
       const here = [...me.asked.values()].filter((v) => v === me.s.view).length;
-      if (!me.s.active && primaryOf(me.s.view, this.rules.quorums.n) === id && here >= this.rules.quorums.strong)
+      if (!me.s.active && primaryOf(me.s.view, this.config.quorums.n) === id && here >= this.config.quorums.strong)
         this.onBegun(id, me.s.view, tick);
-      const waited = me.s.active && tick - me.activeTick >= scaled(me.s, this.rules.parameters.requestTimeoutTicks);
-      if (waited || (newViewTicksLeft(me.s, this.rules, tick) ?? 1) <= 0) {
-        lengthen(me.s, this.rules);
+      const waited = me.s.active && tick - me.activeTick >= scaled(me.s, this.config.parameters.requestTimeoutTicks);
+      if (waited || (newViewTicksLeft(me.s, this.config, tick) ?? 1) <= 0) {
+        lengthen(me.s, this.config);
         this.leave(id, view(me.s.view + 1), tick);
       }
       if (tick % STATUS_TICKS === 0) this.announce(id, tick);
@@ -224,7 +224,7 @@ class Model {
     if (!together || tick - Math.max(...this.correct.map((me) => me.activeTick)) < commit) return;
     this.served.push({ view: first.s.view, tick });
     for (const me of this.correct) {
-      shorten(me.s, this.rules, tick - me.activeTick);
+      shorten(me.s, this.config, tick - me.activeTick);
       me.activeTick = tick;
     }
   }

@@ -3,7 +3,7 @@ import type { Epochs } from "@narses/client";
 import type { ClusterConfig, Digest, Hasher, Logger, StateMachine, StateStore } from "@narses/core";
 import { acceptsPriorityRequests } from "@narses/core/internal";
 import { createExecutor, DecodedSessions, type Executor, type Head, type Intercept } from "@narses/execution";
-import { wouldReconfigure, type EpochRules } from "@narses/execution/internal";
+import { wouldReconfigure, type CurrentEpoch } from "@narses/execution/internal";
 import type { AdmissionOptions } from "../intake/admission.ts";
 import { RecentWrites } from "./recent-writes.ts";
 
@@ -27,7 +27,7 @@ interface Parts {
   readonly onProgress?: (finished: number) => void;
 }
 
-function rulesOf({ cluster, clusterId, epochs }: Parts): EpochRules | undefined {
+function currentEpochOf({ cluster, clusterId, epochs }: Parts): CurrentEpoch | undefined {
   const start = epochs?.of(cluster.epoch)?.start;
   return start && { cluster, clusterId, start };
 }
@@ -35,10 +35,10 @@ function rulesOf({ cluster, clusterId, epochs }: Parts): EpochRules | undefined 
 /** Returns what admission needs to judge priority requests, or undefined if the cluster accepts none. */
 export function priorityChecksOf(parts: Parts, executor: Executor): AdmissionOptions["priority"] {
   if (!acceptsPriorityRequests(parts.cluster)) return undefined;
-  const rules = rulesOf(parts);
+  const epoch = currentEpochOf(parts);
   return {
     wouldReconfigure: (operation) =>
-      rules !== undefined && wouldReconfigure(operation, parts.state, rules, executor.head.header),
+      epoch !== undefined && wouldReconfigure(operation, parts.state, epoch, executor.head.header),
   };
 }
 
@@ -46,7 +46,7 @@ export function executorOf(parts: Parts, head: Head): ExecutorWithWrites {
   const { cluster, state, hasher, logger, app, intercept, sharedBytes, onProgress } = parts;
   const { parameters } = cluster;
   const sessions = new DecodedSessions();
-  const epoch = rulesOf(parts);
+  const epoch = currentEpochOf(parts);
   const common = { sessions, hasher, logger, app, parameters, head, epoch, intercept, sharedBytes, onProgress };
   const make = (over: StateStore): Executor => createExecutor({ state: over, ...common });
   if (!parameters.fastReads) return { executor: make(state), writes: undefined, sessions };

@@ -133,8 +133,8 @@ export class SimClient {
     if (entry === undefined || outcome.body.sender !== from || !this.world.toolkit.verifySigned(outcome)) return;
     if (outcome.body.block !== answer.block || outcome.body.seq !== answer.seq) return;
     const { epoch } = outcome.body;
-    const rules = this.world.book.of(epoch);
-    if (rules === undefined) return;
+    const settings = this.world.book.of(epoch);
+    if (settings === undefined) return;
     this.observeEpoch(epoch);
     // Answers from different epochs do not count together.
     const key = `${epoch} ${answer.seq} ${answer.block} ${answer.result}`;
@@ -145,7 +145,7 @@ export class SimClient {
     const {
       quorums: { weak, strong },
       parameters: { fastReads },
-    } = rules;
+    } = settings;
     // f + 1 matching answers prove a result. With fast reads, a quorum must also have executed the bundle.
     if (senders.size < weak || senders.size + noticed < (fastReads ? strong : weak)) return;
     this.outstanding.delete(answer.bundle);

@@ -1,6 +1,6 @@
 /**
- * Records the epochs that the correct replicas of a run have reached. An epoch's rules can be looked up by its number,
- * by a slot or by a view.
+ * Records the epochs that the correct replicas of a run have reached. An epoch's settings can be looked up by its
+ * number, by a slot or by a view.
  */
 import {
   epoch,
@@ -15,7 +15,7 @@ import {
   type View,
 } from "@narses/core";
 
-export interface EpochRules {
+export interface EpochSettings {
   readonly number: Epoch;
   /** The last slot of the previous epoch. */
   readonly base: SeqNum;
@@ -32,7 +32,7 @@ export interface EpochRules {
   readonly members: readonly string[];
 }
 
-export const firstEpoch = (quorums: Quorums, parameters: Parameters, members: readonly string[]): EpochRules => ({
+export const firstEpoch = (quorums: Quorums, parameters: Parameters, members: readonly string[]): EpochSettings => ({
   number: epoch(0),
   base: seqNum(0),
   firstView: view(0),
@@ -45,7 +45,7 @@ const sameParameters = (a: Parameters, b: Parameters): boolean =>
   (Object.keys({ ...a, ...b }) as (keyof Parameters)[]).every((name) => a[name] === b[name]);
 
 /** Describes the differences between two epochs, for the trace. */
-export function changesBetween(before: EpochRules, after: EpochRules): readonly string[] {
+export function changesBetween(before: EpochSettings, after: EpochSettings): readonly string[] {
   const exchanged = after.members.filter(
     (key, memberId) => memberId < before.members.length && key !== before.members[memberId],
   ).length;
@@ -58,50 +58,50 @@ export function changesBetween(before: EpochRules, after: EpochRules): readonly 
 }
 
 export class EpochBook {
-  private readonly epochs: EpochRules[];
+  private readonly epochs: EpochSettings[];
   /** The last slot of each epoch, as reported by a correct replica. */
   private readonly ends = new Map<number, SeqNum>();
 
-  constructor(first: EpochRules) {
+  constructor(first: EpochSettings) {
     this.epochs = [first];
   }
 
-  get first(): EpochRules {
-    return this.epochs[0] as EpochRules;
+  get first(): EpochSettings {
+    return this.epochs[0] as EpochSettings;
   }
 
   /** The latest epoch that a replica has reached. */
-  get current(): EpochRules {
+  get current(): EpochSettings {
     return this.epochs.at(-1) ?? this.first;
   }
 
-  get all(): readonly EpochRules[] {
+  get all(): readonly EpochSettings[] {
     return this.epochs;
   }
 
-  of(number: number): EpochRules | undefined {
+  of(number: number): EpochSettings | undefined {
     return this.epochs[number];
   }
 
-  /** Returns the rules of a node's epoch, or the latest rules if the node has not started one. */
-  ofNode(number: number | undefined): EpochRules {
+  /** Returns the settings of a node's epoch, or the latest settings if the node has not started one. */
+  ofNode(number: number | undefined): EpochSettings {
     return (number === undefined ? undefined : this.epochs[number]) ?? this.current;
   }
 
-  /** Returns the rules of the epoch that contains a slot. */
-  at(seq: number): EpochRules {
+  /** Returns the settings of the epoch that contains a slot. */
+  at(seq: number): EpochSettings {
     return this.epochs.findLast(({ base }) => seq > base) ?? this.first;
   }
 
   /** Guesses the epoch of a view. The guess is wrong for a view that two epochs have, so no oracle may use it. */
-  ofView(inView: number): EpochRules {
+  ofView(inView: number): EpochSettings {
     return this.epochs.findLast(({ firstView }) => inView >= firstView) ?? this.first;
   }
 
   /** Records that a replica has reached an epoch. Returns false if the epoch was already known. */
-  add(rules: EpochRules): boolean {
-    if (rules.number < this.epochs.length) return false;
-    this.epochs.push(rules);
+  add(settings: EpochSettings): boolean {
+    if (settings.number < this.epochs.length) return false;
+    this.epochs.push(settings);
     return true;
   }
 

@@ -1,7 +1,7 @@
 /** Draws a reconfiguration that the cluster would accept and that its faulty replicas cannot block. */
 import { faultsTolerated, quorums, type Parameters, type Quorums } from "@narses/core";
 import type { Random } from "../base/random.ts";
-import type { EpochRules } from "./book.ts";
+import type { EpochSettings } from "./book.ts";
 
 const CHANGE_KINDS = ["other parameters", "a replica is exchanged", "one replica more", "one replica fewer"] as const;
 const LARGE_KINDS = ["several replicas more", "several replicas fewer"] as const;
@@ -65,7 +65,7 @@ const range = (from: number, to: number): number[] =>
  */
 export function drawChange(
   random: Random,
-  { quorums: now, parameters }: EpochRules,
+  { quorums: now, parameters }: EpochSettings,
   limits: DraftLimits,
   exchanged?: number,
 ): Draft | undefined {

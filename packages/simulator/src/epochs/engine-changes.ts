@@ -7,14 +7,14 @@ import { VIEWS_PER_EPOCH } from "@narses/client";
 import type { State } from "../engine/app.ts";
 import { parametersIn } from "../features/features.ts";
 import type { Random } from "../base/random.ts";
-import type { EpochRules } from "./book.ts";
+import type { EpochSettings } from "./book.ts";
 import { type ChangesWorld, draftLimits, startLater } from "./changes.ts";
 import { drawChange, drawAgain } from "./draw.ts";
 
 export class EngineChanges {
   private readonly world: ChangesWorld;
   private readonly drawParameters: (random: Random, current: Parameters) => Parameters;
-  private readonly drafts: Pick<EpochRules, "quorums" | "parameters" | "members">[] = [];
+  private readonly drafts: Pick<EpochSettings, "quorums" | "parameters" | "members">[] = [];
   private keysIssued = 0;
 
   constructor(world: ChangesWorld, drawParameters: (random: Random, current: Parameters) => Parameters) {
@@ -41,11 +41,11 @@ export class EngineChanges {
     for (const [memberId, key] of keys) startLater(world, random, replicaId(memberId), key);
   }
 
-  /** Returns the rules of the epoch that follows epoch `number`, given the state at the end of that epoch. */
+  /** Returns the settings of the epoch that follows epoch `number`, given the state at the end of that epoch. */
   after(
     number: number,
     { endings, seq, head }: Pick<State, "endings" | "seq"> & { readonly head: Digest },
-  ): EpochRules {
+  ): EpochSettings {
     const ending = endings[number];
     const draft = this.drafts[ending?.draft ?? 0];
     if (ending?.last !== seq || draft === undefined)

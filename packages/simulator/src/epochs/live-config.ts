@@ -1,26 +1,26 @@
 /** The engine configuration that Byzantine policies see. It always reflects the replica's current epoch. */
 import type { Digest, EngineConfig, ReplicaId } from "@narses/core";
-import type { EpochRules } from "./book.ts";
+import type { EpochSettings } from "./book.ts";
 
 /** @param genesis returns the hash of block 0. */
-export const liveConfig = (self: ReplicaId, rules: () => EpochRules, genesis: () => Digest): EngineConfig => ({
+export const liveConfig = (self: ReplicaId, settings: () => EpochSettings, genesis: () => Digest): EngineConfig => ({
   self,
   get epoch() {
-    return rules().number;
+    return settings().number;
   },
   get quorums() {
-    return rules().quorums;
+    return settings().quorums;
   },
   get parameters() {
-    return rules().parameters;
+    return settings().parameters;
   },
   get genesisRoot() {
-    return rules().root ?? genesis();
+    return settings().root ?? genesis();
   },
   get baseSeq() {
-    return rules().base;
+    return settings().base;
   },
   get firstView() {
-    return rules().firstView;
+    return settings().firstView;
   },
 });

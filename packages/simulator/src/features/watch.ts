@@ -6,7 +6,7 @@ import type { Digest, Effect } from "@narses/core";
 import { isSwitchedOn, SWITCHES } from "@narses/core/internal";
 import type { Coverage } from "../coverage/coverage.ts";
 import type { SimBlock } from "../engine/app.ts";
-import type { EpochBook, EpochRules } from "../epochs/book.ts";
+import type { EpochBook, EpochSettings } from "../epochs/book.ts";
 import type { Oracle, Watched } from "../oracles/oracle.ts";
 import { UPGRADED_EVENT } from "../replica/counter-app.ts";
 import { FEATURE_OF, FEATURES, isEverOn, isOn, ONE_SECOND_MS, type Feature, type FeaturePlan } from "./features.ts";
@@ -17,7 +17,7 @@ export type Measure = (typeof MEASURES)[number];
 export const featureId = (feature: Feature, measure: Measure): string => `feature: ${feature}, ${measure}`;
 
 /** The conditions of the features that are in the configuration, but are not switches. */
-const SETTINGS: Partial<Record<Feature, (rules: EpochRules) => boolean>> = {
+const SETTINGS: Partial<Record<Feature, (settings: EpochSettings) => boolean>> = {
   rotation: ({ parameters }) => parameters.rotationCheckpoints > 0,
   "one-second precision": ({ parameters }) => parameters.timestampPrecisionMs === ONE_SECOND_MS,
   "restricted reading": ({ reads }) => reads !== undefined,
@@ -25,9 +25,9 @@ const SETTINGS: Partial<Record<Feature, (rules: EpochRules) => boolean>> = {
 };
 
 /** Returns whether the configuration of an epoch allows the feature. */
-function isAllowed(feature: Feature, rules: EpochRules): boolean {
+function isAllowed(feature: Feature, settings: EpochSettings): boolean {
   const row = SWITCHES.find(({ name }) => FEATURE_OF[name] === feature);
-  return row === undefined ? (SETTINGS[feature]?.(rules) ?? true) : isSwitchedOn(rules.parameters, row.name);
+  return row === undefined ? (SETTINGS[feature]?.(settings) ?? true) : isSwitchedOn(settings.parameters, row.name);
 }
 
 export class FeatureWatch implements Oracle {
@@ -48,23 +48,23 @@ export class FeatureWatch implements Oracle {
   }
 
   /** Records the effect of a feature. It counts only if the configuration of that epoch allows the feature. */
-  occurred(feature: Feature, rules: EpochRules): void {
-    const seen = this.seen.get(rules.number) ?? new Set<Feature>();
-    if (seen.has(feature) || !isAllowed(feature, rules)) return;
-    this.seen.set(rules.number, seen.add(feature));
+  occurred(feature: Feature, settings: EpochSettings): void {
+    const seen = this.seen.get(settings.number) ?? new Set<Feature>();
+    if (seen.has(feature) || !isAllowed(feature, settings)) return;
+    this.seen.set(settings.number, seen.add(feature));
     this.count(feature, "occurred");
     if (seen.size > 1) for (const each of seen) this.count(each, "combined");
-    const before = this.book.of(rules.number - 1);
+    const before = this.book.of(settings.number - 1);
     if (before !== undefined && !isAllowed(feature, before)) this.count(feature, "switched on");
   }
 
   onEffect(replica: Watched, effect: Effect): void {
-    const rules = this.book.ofNode(replica.epoch);
-    if (effect.type === "view-left" && effect.code === "ROTATION") this.occurred("rotation", rules);
-    if (effect.type === "view-left" && this.hasLeases) this.occurred("leases", rules);
-    if (effect.type === "view-entered") this.occurred("compact view change", rules);
+    const settings = this.book.ofNode(replica.epoch);
+    if (effect.type === "view-left" && effect.code === "ROTATION") this.occurred("rotation", settings);
+    if (effect.type === "view-left" && this.hasLeases) this.occurred("leases", settings);
+    if (effect.type === "view-entered") this.occurred("compact view change", settings);
     if (effect.type === "checkpoint") this.occurred("page log", this.book.at(effect.seq));
-    if (effect.type === "send" && effect.message.type === "prepared") this.occurred("linear mode", rules);
+    if (effect.type === "send" && effect.message.type === "prepared") this.occurred("linear mode", settings);
   }
 
   onExecuted(_replica: Watched, { header, results }: SimBlock): void {
@@ -73,12 +73,12 @@ export class FeatureWatch implements Oracle {
     this.lastBlock = header;
     const hasRaisedCounter = results.some((line) => /:\d/.test(line));
     if (!hasRaisedCounter) return;
-    const rules = this.book.at(header.seq);
-    this.occurred("one-second precision", rules);
-    if (header.stateRoot === lastBlock?.stateRoot) this.occurred("checkpoint roots", rules);
-    if (results.some((line) => line.includes(UPGRADED_EVENT))) this.occurred("upgrade", rules);
-    for (const feature of this.seen.get(rules.number - 1) ?? [])
-      if (!isAllowed(feature, rules)) this.count(feature, "switched off");
+    const settings = this.book.at(header.seq);
+    this.occurred("one-second precision", settings);
+    if (header.stateRoot === lastBlock?.stateRoot) this.occurred("checkpoint roots", settings);
+    if (results.some((line) => line.includes(UPGRADED_EVENT))) this.occurred("upgrade", settings);
+    for (const feature of this.seen.get(settings.number - 1) ?? [])
+      if (!isAllowed(feature, settings)) this.count(feature, "switched off");
   }
 
   private count(feature: Feature, measure: Measure): void {

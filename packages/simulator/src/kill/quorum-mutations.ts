@@ -205,7 +205,7 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     name: "the W-th highest view is the highest",
     seedsMax: 200,
     faults: LIARS,
-    edits: [edit("pbft/src/state/synchroniser.ts", "[rules.quorums.weak - 1]", "[0]")],
+    edits: [edit("pbft/src/state/synchroniser.ts", "[config.quorums.weak - 1]", "[0]")],
   },
   {
     name: "client signatures are not checked",

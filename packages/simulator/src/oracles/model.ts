@@ -4,7 +4,7 @@
  */
 import { type LogRecord, type ReplicaId, replicaId, type SignedBody, type ViewChange } from "@narses/core";
 import type { Coverage } from "../coverage/coverage.ts";
-import type { EpochBook, EpochRules } from "../epochs/book.ts";
+import type { EpochBook, EpochSettings } from "../epochs/book.ts";
 import { stepId } from "../model/coverage.ts";
 import { EpochModel, type NewView, type Report } from "../model/epoch-model.ts";
 import { quorumOf } from "./certificate.ts";
@@ -56,7 +56,7 @@ interface Epoch {
 }
 
 function createEpoch(
-  { number, quorums: { n, f }, firstView }: EpochRules,
+  { number, quorums: { n, f }, firstView }: EpochSettings,
   { coverage, isWatched }: ModelOptions,
 ): Epoch {
   const correct = Array.from({ length: n }, (_, id) => isWatched(replicaId(id), number));

@@ -35,7 +35,7 @@ import { Reader } from "../clients/reader.ts";
 import { READER, RealClients } from "../clients/real-clients.ts";
 import { ClientTransports } from "./client-transports.ts";
 import { hasRealClients, type ClusterSetup, clusterSetupOf, restrictsReading } from "./cluster-setup.ts";
-import type { EpochRules } from "../epochs/book.ts";
+import type { EpochSettings } from "../epochs/book.ts";
 import { Changes, firstKey } from "../epochs/changes.ts";
 import { liveConfig } from "../epochs/live-config.ts";
 import { splitAtNewEpoch } from "../epochs/split.ts";
@@ -227,9 +227,9 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
 
   /** Returns an engine configuration that follows the replica's current epoch. */
   private configOf(self: ReplicaId): EngineConfig {
-    const rules = (): EpochRules =>
+    const settings = (): EpochSettings =>
       this.book.ofNode(this.nodes.find((node) => node.id === self && node.epoch !== undefined)?.epoch);
-    return liveConfig(self, rules, () => this.genesisRoot ?? this.setup.clusterId);
+    return liveConfig(self, settings, () => this.genesisRoot ?? this.setup.clusterId);
   }
 
   protected makeNode({ index, id, name, fault, key }: Seat): SimNode {

@@ -44,7 +44,7 @@ export class Visitors {
   onBlock({ header, batch, results }: SimBlock): void {
     if (header.seq <= this.judgedSeq) return;
     this.judgedSeq = header.seq;
-    const rules = this.world.book.at(header.seq);
+    const settings = this.world.book.at(header.seq);
     for (const [index, bundle] of (batch?.bundles ?? []).entries()) {
       const visitor = this.keys.findIndex(({ publicKey }) => toHex(publicKey) === toHex(bundle.publicKey));
       for (const word of results[index]?.split(" ") ?? []) {
@@ -52,8 +52,9 @@ export class Visitors {
         const counted = /^\d+/.exec(result)?.[0];
         if (counted !== undefined) this.count = Math.max(this.count ?? 0, Number(counted));
         if (this.count === undefined || (counted === undefined && result !== DENIED)) continue;
-        const isStranger = rules.parameters.admitsByParty === true && visitor >= 0 && !isEnrolled(visitor, this.count);
-        if (result === DENIED) this.world.features?.occurred("parties", rules);
+        const isStranger =
+          settings.parameters.admitsByParty === true && visitor >= 0 && !isEnrolled(visitor, this.count);
+        if (result === DENIED) this.world.features?.occurred("parties", settings);
         if (isStranger === (result === DENIED)) continue;
         const who = `a key ${isStranger ? "without" : "with"} a party`;
         this.world.failure ??= new Violation("safety", "parties", `${who} got ${result} in slot ${header.seq}`);
