@@ -5,7 +5,7 @@ import { acceptsPriorityRequests } from "@narses/core/internal";
 import { createExecutor, DecodedSessions, type Executor, type Head, type Intercept } from "@narses/execution";
 import { wouldReconfigure, type CurrentEpoch } from "@narses/execution/internal";
 import type { AdmissionOptions } from "../intake/admission.ts";
-import { RecentWrites } from "./recent-writes.ts";
+import { RecentWrites } from "../reads/recent-writes.ts";
 
 export interface ExecutorWithWrites {
   readonly executor: Executor;
