@@ -24,7 +24,7 @@ const slow = (homes: string): readonly string[] => homes.split(" ").map((home) =
 const DISKS: readonly Risk[] = [
   {
     name: "Damage goes unnoticed, or a full disk loses data.",
-    when: [...src("storage"), ...src("host", "repair/"), ...src("runtime", "telemetry/disk")],
+    when: [...src("storage"), ...src("host", "repair/"), ...src("runtime", "loop/disk")],
     run: [
       ...testsOf("host", "damage bit-flips"),
       ...e2e("full-disk cleaning"),

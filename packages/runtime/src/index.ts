@@ -6,7 +6,7 @@ export { systemClock, type Clock } from "./base/ticker.ts";
 export { createTimeShare } from "./base/time-share.ts";
 export { serveCalls } from "./calls/serve-calls.ts";
 export type { DamageStatus, Disk, IntegrityStatus, KeepBlocks, RecentBlocks } from "./base/stores.ts";
-export type { DiskStatus } from "./telemetry/disk-space.ts";
+export type { DiskStatus } from "./loop/disk-space.ts";
 export type { Health } from "./diagnostics/health.ts";
 export type { Metrics } from "./diagnostics/metrics.ts";
 export type { Observer } from "./diagnostics/observer.ts";

@@ -1,6 +1,6 @@
 /** Decides from a status whether a replica is healthy and ready. */
 import { TICK_MS, type Parameters } from "@narses/core";
-import { spaceNeededText } from "../telemetry/disk-space.ts";
+import { spaceNeededText } from "../loop/disk-space.ts";
 import { forkText } from "../forks/fork.ts";
 import { STALLED_MS } from "../limits.ts";
 import { isPastWindow } from "./past-window.ts";

@@ -33,7 +33,7 @@ import type { Assembly } from "../intake/assembly.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import type { IntegrityStatus, SavedSnapshot } from "../base/stores.ts";
-import type { DiskSpace, DiskStatus } from "../telemetry/disk-space.ts";
+import type { DiskSpace, DiskStatus } from "../loop/disk-space.ts";
 import type { Execution } from "../loop/execution-queue.ts";
 import type { PendingBundles } from "../intake/pending.ts";
 import type { FairShare, WaitingPayer } from "../shares/fair-share.ts";

@@ -10,7 +10,7 @@ import { clockFindings } from "./clocks.ts";
 import { copyFindings } from "./copies.ts";
 import { damageFindings } from "./damage.ts";
 import { forkText } from "../forks/fork.ts";
-import { spaceNeededText } from "../telemetry/disk-space.ts";
+import { spaceNeededText } from "../loop/disk-space.ts";
 import type { ProblemIncident, RejectionIncident } from "../telemetry/incidents.ts";
 import { missingOn } from "../transfer/holdings.ts";
 import type { TransferStatus } from "../transfer/transfer.ts";

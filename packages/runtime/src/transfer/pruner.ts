@@ -12,7 +12,7 @@
 import { seqNum, type BlockStore, type Logger, type SeqNum } from "@narses/core";
 import { entriesOf, type AuthenticatedState } from "@narses/storage/portable";
 import { blocksOfReplies } from "@narses/execution";
-import type { DiskSpace } from "../telemetry/disk-space.ts";
+import type { DiskSpace } from "../loop/disk-space.ts";
 import { PRUNE_BLOCKS_MAX, PRUNE_BYTES, PRUNE_INTERVALS, PRUNE_LOOK_TICKS, PRUNE_RESERVE_SHARE } from "../limits.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import type { ArchiveMark } from "./archive-mark.ts";

@@ -5,7 +5,7 @@ import { checkAppVersion } from "@narses/execution";
 import type { Verifier } from "../intake/verify.ts";
 import type { ReplicaParts } from "../parts.ts";
 import type { Execution } from "../loop/execution-queue.ts";
-import type { DiskSpace } from "../telemetry/disk-space.ts";
+import type { DiskSpace } from "../loop/disk-space.ts";
 import { createArchiveMark, type ArchiveMark } from "./archive-mark.ts";
 import { createPruner, type Pruner } from "./pruner.ts";
 import { createBackfill, type Backfill } from "./backfill.ts";

@@ -10,7 +10,7 @@ import {
 } from "@narses/core";
 import type { LogRecord, OrderingEngine } from "../base/port.ts";
 import { systemScheduler, type Scheduler } from "../base/scheduler.ts";
-import { createDiskSpace, type DiskSpace } from "../telemetry/disk-space.ts";
+import { createDiskSpace, type DiskSpace } from "../loop/disk-space.ts";
 import { Inbox } from "../intake/inbox.ts";
 import { createVerifier, trusting, type Verifier } from "../intake/verify.ts";
 import { createLoopControl, type LoopControl } from "../loop/loop-control.ts";

@@ -1,12 +1,12 @@
 /**
  * Freezes a replica before its disk is full, and resumes it when there is space again.
  *
- * A frozen replica does not read, step, sign or send, and its ticks are lost. It writes only to prune old blocks. To the
- * other replicas it looks slow, and it later catches up like any replica that was away. Freezing happens only between
- * turns. A turn that has begun completes, using the reserve.
+ * A frozen replica does not read, step, sign or send, and its ticks are lost. It writes only to prune old blocks. To
+ * the other replicas it looks slow, and it later catches up like any replica that was away. Freezing happens only
+ * between turns. A turn that has begun completes, using the reserve.
  */
 import type { Logger } from "@narses/core";
-import type { Counters } from "./counters.ts";
+import type { Counters } from "../telemetry/counters.ts";
 import { DISK_CHECK_MS, DISK_RESERVE_BYTES_DEFAULT, DISK_RESUME_FACTOR } from "../limits.ts";
 import { bytesText, seconds } from "../base/words.ts";
 import type { Disk } from "../base/stores.ts";
