@@ -179,7 +179,7 @@ export class ConnectedClient implements AppClient {
   }
 
   async submit(operation: unknown, options: SubmitOptions = {}): Promise<Submitted> {
-    const wrong = misfit("apply", approvedRules(this.#options.app, this.epochs), operation, this.#options.timers);
+    const wrong = this.#checkSchema("apply", operation);
     if (wrong !== undefined) throw await wrong;
     return this.#submitOne(encodeApply(this.epochs, operation, options.idempotencyKey), options);
   }
@@ -187,7 +187,7 @@ export class ConnectedClient implements AppClient {
   query(question: unknown, options?: QueryOptions & { readonly consistency?: "ordered" }): Promise<OrderedAnswer>;
   query(question: unknown, options: QueryOptions): Promise<Answered>;
   async query(question: unknown, options: QueryOptions = {}): Promise<Answered> {
-    const wrong = misfit("query", approvedRules(this.#options.app, this.epochs), question, this.#options.timers);
+    const wrong = this.#checkSchema("query", question);
     if (wrong !== undefined) throw await wrong;
     const agreed = options.consistency === "fast" ? await this.#reads.fast(question, options.signal) : undefined;
     if (agreed !== undefined && typeof agreed !== "string") return fastAnswer(agreed);
@@ -200,7 +200,7 @@ export class ConnectedClient implements AppClient {
     options: SubmitOptions = {},
   ): Promise<readonly PromiseSettledResult<Submitted>[]> {
     for (const operation of operations) {
-      const wrong = misfit("apply", approvedRules(this.#options.app, this.epochs), operation, this.#options.timers);
+      const wrong = this.#checkSchema("apply", operation);
       if (wrong !== undefined) throw await wrong;
     }
     const encoded = operations.map((operation, index) =>
@@ -327,6 +327,15 @@ export class ConnectedClient implements AppClient {
 
   readRange(range: KeyRange, options: ReadOptions = {}): Promise<StaleRange> {
     return this.#reads.readRange(range, options);
+  }
+
+  /**
+   * Checks an operation or a question against the schema of the approved rules, and returns a promise of the error if
+   * it does not fit. A value that fits causes no wait, so calls are sent in the order in which they were made.
+   */
+  #checkSchema(kind: "apply" | "query", value: unknown): Promise<unknown> | undefined {
+    const { app, timers } = this.#options;
+    return misfit(kind, approvedRules(app, this.epochs), value, timers);
   }
 
   #send(unit: readonly Operation[], options: SubmitOptions): Promise<readonly PromiseSettledResult<Submitted>[]> {

@@ -63,6 +63,12 @@ export interface DispatcherOptions {
   readonly onDeferred?: (bundle: Bundle, submissions: readonly Submission[]) => void;
 }
 
+/** Builds the receipt for the operation at this index of a bundle, from the replies that agree on its results. */
+function receiptOf({ accepted, outcomes }: Quorum, bundle: Bundle, operation: number): Receipt {
+  const { header, leafIndex, leafCount, path, results } = accepted.reply;
+  return { version: 1, header, outcomes, leafIndex, leafCount, path, bundle: bundle.bytes, results, operation };
+}
+
 export class Dispatcher {
   readonly #membership: Membership;
   readonly #links: Links;
@@ -319,9 +325,9 @@ export class Dispatcher {
     });
   }
 
-  #accept(flight: InFlight, { accepted, outcomes }: Quorum): void {
-    const { reply } = accepted;
-    const { header, leafIndex, leafCount, path, results } = reply;
+  #accept(flight: InFlight, quorum: Quorum): void {
+    const { reply } = quorum.accepted;
+    const { header, leafCount, results } = reply;
     const block = reply.outcome.body.block;
     recordCertifiedBlock(this.#blocks, header, block);
     if (flight.bundle.claimsTurn !== true) this.#latency.answered(this.#options.timers.now() - flight.sentAtMs);
@@ -346,17 +352,7 @@ export class Dispatcher {
     for (const [operation, submission] of flight.submissions.slice(0, answered).entries()) {
       const bytes = results[operation];
       if (bytes === undefined) return; // Unreachable, because `checkReply` requires one result per operation.
-      const receipt: Receipt = {
-        version: 1,
-        header,
-        outcomes,
-        leafIndex,
-        leafCount,
-        path,
-        bundle: flight.bundle.bytes,
-        results,
-        operation,
-      };
+      const receipt = receiptOf(quorum, flight.bundle, operation);
       settleWithResult(submission, bytes, { seq: header.seq, block, receipt }, flight.bundle.session);
     }
   }
