@@ -1,9 +1,11 @@
 /**
  * The engine's step function, which takes one input, runs to completion and returns the effects.
  *
- * The handler of an input validates it, changes the state and marks the slots it touched. `step` then checks for the
- * consequences once, in a fixed order. No handler calls the next phase, so imports only point downwards: from this file
- * to the phases, and from the phases to state.ts and types.ts.
+ * The handler of an input validates it, changes the state and marks the slots that it touched. `step` then checks for
+ * the consequences once, in a fixed order: votes, decisions, execution, proposals and views.
+ *
+ * The folders are the parts of the protocol, and they call each other where the protocol needs it. Only `state` imports
+ * from no other folder. No files import each other in a cycle.
  */
 import type {
   Effect,
