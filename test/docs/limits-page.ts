@@ -195,14 +195,14 @@ export const settingsPage = (): string =>
     "Settings",
     "This page lists the tunable parameters. [Configuration](configuration.md) describes the files that hold them.",
     "## Profiles",
-    "A profile is what `init` of one release writes. The defaults on this page are those of the current profile. An older\n" +
-      "cluster lacks the switches of later releases until it [adopts them](../operate/upgrades.md).",
+    "A profile is a named set of switches that `init` turns on. The defaults on this page are those of the current profile.\n" +
+      "A cluster keeps the switches with which it was created, until a plan [adopts later ones](../operate/upgrades.md).",
     table(
-      ["switch", "on since", "value if the file omits it", "what happens without it"],
+      ["switch", "first profile with it", "value if the file omits it", "what happens without it"],
       SWITCHES.filter(({ current }) => current !== undefined).map(profileRow),
     ),
-    "Set the environment variable `NARSES_PROFILE` to a release, such as `0.3`, to make `init`, `dev` and `createCluster`\n" +
-      "use its profile. The variable never changes an existing cluster. The ledger and the services add their own settings\n" +
+    "Set the environment variable `NARSES_PROFILE` to the name of a profile to make `init`, `dev` and `createCluster`\n" +
+      "use that profile. The variable never changes an existing cluster. The ledger and the services add their own settings\n" +
       "and their newest rules to any profile.",
     ...settingSections().flatMap(({ title, intro, bounds }) => [
       `## ${title}`,

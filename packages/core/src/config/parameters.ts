@@ -120,7 +120,7 @@ export interface Parameters {
   readonly leaseTicks?: number;
   /**
    * A bundle that is ordered twice gives its results twice. With this on, the second block marks them as repeated, so
-   * that subscribers get each event once. It changes the hashes of blocks, so it is off in clusters that 0.2 made.
+   * that subscribers get each event once. It changes the hashes of blocks.
    */
   readonly eventsOnce?: boolean;
   /**
