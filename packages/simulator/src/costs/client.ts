@@ -23,6 +23,7 @@ const TRUSTING: Pick<Membership, "keyOf"> = { keyOf: () => ({ bytes: new Uint8Ar
 
 export class CostClient {
   readonly waits: Wait[] = [];
+  onAnswer: () => void = () => undefined;
   private readonly world: CostWorld;
   private readonly load: Load;
   private readonly machine: number;
@@ -72,6 +73,7 @@ export class CostClient {
       this.waits.push(wait);
       while (!(await isAnswered(client.submit(payload)))) await this.sleep(RETRY_MS);
       wait.untilMs = world.nowMs;
+      this.onAnswer();
       if (load.thinkMs !== undefined) await this.sleep(random.exponential(load.thinkMs));
     }
   }

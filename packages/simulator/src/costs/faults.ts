@@ -10,9 +10,11 @@ import {
   claimToLag,
   cling,
   complain,
+  crash,
   delayBy,
   delayCertificates,
   frameOthers,
+  hang,
   LATE_MS,
   leaveHoles,
   leaveOneOut,
@@ -28,7 +30,14 @@ import { HEAVIEST, intrude, leaveWork } from "./work-tactics.ts";
 export interface Fault {
   /** The backup is the one whose turn as primary comes last. With "all", no replica counts as faulty. */
   readonly strikes: "primary" | "backup" | "all";
+  /** It must call the replica's `noteAct` whenever it does its harm. */
   readonly begin: Tactic;
+  /**
+   * What must happen after that, before the fault has had its whole effect. The default is "request", an operation that
+   * is sent and answered. "successor" waits until another replica leads. "term" does so too, but counts only the harm
+   * that the replica does while it leads.
+   */
+  readonly needs?: "request" | "successor" | "term";
 }
 
 interface ListedFault extends Fault {
@@ -69,60 +78,84 @@ export type FaultName =
   | "bulk-import";
 
 export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
-  crash: { title: "The primary crashes", strikes: "primary", begin: (replica) => replica.exit() },
+  crash: { title: "The primary crashes", strikes: "primary", needs: "successor", begin: crash },
   hang: {
     title: "The primary hangs with open connections",
     strikes: "primary",
-    begin: ({ process }) => process.kill(),
+    needs: "successor",
+    begin: hang,
   },
-  "planned-stop": { title: "The primary is stopped on purpose", strikes: "primary", begin: stopOnPurpose },
-  "slow-primary": { title: "The primary's disk needs 100 ms for a sync", strikes: "primary", begin: syncIn(100) },
-  "worn-disk": { title: "The primary's disk needs 40 ms for a sync", strikes: "primary", begin: syncIn(40) },
+  "planned-stop": {
+    title: "The primary is stopped on purpose",
+    strikes: "primary",
+    needs: "successor",
+    begin: stopOnPurpose,
+  },
+  "slow-primary": {
+    title: "The primary's disk needs 100 ms for a sync",
+    strikes: "primary",
+    needs: "term",
+    begin: syncIn(100),
+  },
+  "worn-disk": {
+    title: "The primary's disk needs 40 ms for a sync",
+    strikes: "primary",
+    needs: "term",
+    begin: syncIn(40),
+  },
   "late-primary": {
     title: "The primary takes each request 50 ms late",
     strikes: "primary",
+    needs: "term",
     only: BYZANTINE,
     begin: delayBy(50),
   },
   holes: {
     title: "The primary leaves holes before each request",
     strikes: "primary",
+    needs: "term",
     only: BYZANTINE,
     begin: leaveHoles,
   },
   decoys: {
     title: "The primary hides censorship behind decoys",
     strikes: "primary",
+    needs: "term",
     only: BYZANTINE,
     begin: serveDecoys,
   },
   "stalling-primary": {
     title: `The primary serves only relayed requests, ${LATE_MS} ms late`,
     strikes: "primary",
+    needs: "term",
     only: BYZANTINE,
     begin: stall,
   },
   "careful-primary": {
     title: "The primary serves only relayed requests, 20 ms late",
     strikes: "primary",
+    needs: "term",
     only: BYZANTINE,
     begin: (replica) => awaitRelay(replica, 20),
   },
   "excluded-backup": {
     title: "The primary casts no votes and leaves one backup out",
     strikes: "primary",
+    needs: "term",
     only: ["pbft", "classic"],
     begin: leaveOneOut,
   },
   "starved-client": {
     title: "The primary stalls the requests of one client",
     strikes: "primary",
+    needs: "term",
     only: BYZANTINE,
     begin: starveOneClient,
   },
   "packing-primary": {
     title: "The primary uses up each block's budget, and serves no claims",
     strikes: "primary",
+    needs: "term",
     only: BYZANTINE,
     job: { units: 700 },
     begin: (replica, world) =>
@@ -131,10 +164,16 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
   "late-certificates": {
     title: `The primary sends its certificates ${LATE_MS} ms late`,
     strikes: "primary",
+    needs: "term",
     only: ["linear"],
     begin: delayCertificates,
   },
-  "slow-backup": { title: "A backup's disk needs 100 ms for a sync", strikes: "backup", begin: syncIn(100) },
+  "slow-backup": {
+    title: "A backup's disk needs 100 ms for a sync",
+    strikes: "backup",
+    needs: "term",
+    begin: syncIn(100),
+  },
   "false-lag": {
     title: `A backup claims to be ${CLAIMED_LAG_SLOTS} slots behind`,
     strikes: "backup",
@@ -144,24 +183,28 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
   usurper: {
     title: "A backup complains until it leads, and then stalls",
     strikes: "backup",
+    needs: "term",
     only: BYZANTINE,
     begin: together(stall, complain),
   },
   "usurper-holes": {
     title: "A backup complains until it leads, and then leaves holes",
     strikes: "backup",
+    needs: "term",
     only: BYZANTINE,
     begin: together(cling, leaveHoles, complain),
   },
   "framer-decoys": {
     title: "A backup abstains, frames and blames, and then censors",
     strikes: "backup",
+    needs: "term",
     only: BYZANTINE,
     begin: together(cling, serveDecoys, frameOthers, complain, abstain, beginLate),
   },
   "parting-primary": {
     title: "A backup blames, censors, and leaves full blocks behind",
     strikes: "backup",
+    needs: "term",
     only: BYZANTINE,
     begin: together(cling, leaveWork(9_900), complain),
   },

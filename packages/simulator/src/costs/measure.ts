@@ -1,5 +1,6 @@
 /** Measures in simulated time what service a cluster gives, with or without a fault. */
 import { CostClient } from "./client.ts";
+import { effectOf, type Effect, type Strike } from "./effect.ts";
 import type { Fault } from "./faults.ts";
 import { CostReplica } from "./replica.ts";
 import { serviceOf, type Service } from "./service.ts";
@@ -13,8 +14,10 @@ export interface Experiment extends Setting {
   readonly fault?: Fault | undefined;
   /** The length of the run after the warm-up. */
   readonly seconds: number;
-  /** Rates and latencies are taken from this many seconds at the end. The default is half of `seconds`. */
-  readonly measuredSeconds?: number;
+  /** If it is set, the run goes on second by second until the fault has had its effect, but at most to this length. */
+  readonly secondsMax?: number | undefined;
+  /** Rates and latencies are taken from this many seconds at the end. The default is half of the run's length. */
+  readonly measuredSeconds?: number | ((seconds: number) => number);
   /**
    * If it is set, the run goes on until the first group's operations are answered, under the oracle `wait`. It counts
    * the blocks that may rightly go first, such as the priority requests of other clients.
@@ -24,6 +27,10 @@ export interface Experiment extends Setting {
 
 /** All times count from the end of the warm-up. */
 export interface Measurement {
+  /** The length that the run has reached. */
+  readonly seconds: number;
+  /** Whether the fault has taken place. It is undefined without a fault. */
+  readonly effect: Effect | undefined;
   /** The service that each group of `load` got. */
   readonly groups: readonly [Service, ...Service[]];
   readonly viewChanges: readonly ViewLeft[];
@@ -52,13 +59,15 @@ async function elected(world: CostWorld, replicas: readonly CostReplica[]): Prom
   return 0;
 }
 
-function strike({ strikes, begin }: Fault, world: CostWorld, replicas: readonly CostReplica[], primary: number): void {
-  const victim = replicas.at(strikes === "primary" ? primary : primary - 1);
+function strike(fault: Fault, world: CostWorld, replicas: readonly CostReplica[], primary: number): Strike {
+  const { strikes, begin } = fault;
+  const victim = replicas.at({ primary, backup: primary - 1, all: 0 }[strikes]) as CostReplica;
   for (const replica of replicas) {
     if (strikes !== "all" && replica !== victim) continue;
     replica.isFaulty = strikes !== "all";
     replica.process.run(() => begin(replica, world, replicas));
   }
+  return { fault, victim, atMs: world.nowMs };
 }
 
 /**
@@ -69,7 +78,7 @@ function strike({ strikes, begin }: Fault, world: CostWorld, replicas: readonly 
  * const { groups, replacedMs } = await measureService({ load: [{ clients: 8 }], fault: FAULTS.crash, seconds: 4 });
  */
 export async function measureService(experiment: Experiment, signal?: AbortSignal): Promise<Measurement> {
-  const { load, fault, warmUpSeconds = 1, seconds, measuredSeconds = seconds / 2 } = experiment;
+  const { load, fault, warmUpSeconds = 1, secondsMax = 0, measuredSeconds: measured } = experiment;
   const world = new CostWorld(experiment);
   const replicas = world.cluster.replicas.map(({ id }) => new CostReplica(world, id));
   for (const replica of replicas) await replica.start();
@@ -85,15 +94,28 @@ export async function measureService(experiment: Experiment, signal?: AbortSigna
 
   const startMs = world.nowMs;
   const primary = [...world.viewsEntered.values()].at(-1)?.primary ?? firstPrimary;
-  if (fault !== undefined) strike(fault, world, replicas, primary);
+  const struck = fault && strike(fault, world, replicas, primary);
+  const effectSoFar = (): Effect | undefined =>
+    struck &&
+    effectOf(
+      struck,
+      world,
+      clients.flat().flatMap(({ waits }) => waits),
+    );
+  let { seconds } = experiment;
   await world.run(1_000 * seconds, signal);
+  for (; seconds < secondsMax && effectSoFar()?.missing !== undefined; seconds++) await world.run(1_000, signal);
+  const effect = effectSoFar();
 
+  const measuredSeconds = typeof measured === "function" ? measured(seconds) : (measured ?? seconds / 2);
   const waits = clients.map((group) => group.flatMap((client) => client.waits));
   if (experiment.blocksAhead !== undefined) await awaitAnswers(world, waits[0] ?? [], experiment.blocksAhead);
   const viewChanges = [...world.viewsLeft.values()].map((left) => ({ ...left, atMs: left.atMs - startMs }));
   const replaced = [...world.viewsEntered.values()].find((view) => view.atMs > startMs && view.primary !== primary);
   const starts = [[0, { atMs: 0 }] as const, ...world.viewsEntered];
   return {
+    seconds,
+    effect,
     groups: waits.map((group) => serviceOf(group, { startMs, seconds, measuredSeconds })) as [Service, ...Service[]],
     viewChanges,
     terms: starts.map(([view, { atMs }], i) => ({ view, lengthMs: (starts[i + 1]?.[1].atMs ?? world.nowMs) - atMs })),

@@ -72,7 +72,11 @@ function packerOf(world: CostWorld, keys: HostileKeys, packing: Packing): CostRe
 
 export function packHostile(replica: CostReplica, world: CostWorld, packing: Packing): void {
   const keys = new HostileKeys(world);
-  replica.pack = packerOf(world, keys, packing);
+  const pack = packerOf(world, keys, packing);
+  replica.pack = (picked) => {
+    replica.noteAct();
+    return pack(picked);
+  };
   let prompts = 0;
   const prompt = (): void => {
     if (replica.leads) keys.deliver(replica, keys.sign(`prompt ${prompts++ % 64}`, jobOf({ units: 0 })));

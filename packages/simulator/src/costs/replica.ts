@@ -51,6 +51,11 @@ export class CostReplica {
     pass(frame);
   /** A fault replaces this function to rewrite the batches that the replica proposes. */
   pack: (picked: readonly Bundle[]) => readonly Bundle[] = (picked) => picked;
+  /** A fault replaces this function to learn of each sync. */
+  onSync: () => void = () => undefined;
+  /** When the fault first acted, and when it first did so while the replica led. `noteAct` sets both. */
+  actedMs: number | undefined;
+  actedAsPrimaryMs: number | undefined;
   /** A fault sets this to claim an older release, beside which its peers hold nothing back. */
   release: string | null = "0.7";
   /** The engine's own copy of the parameters, which a fault may change. */
@@ -89,6 +94,12 @@ export class CostReplica {
   get leads(): boolean {
     const { active, primary } = this.status;
     return active && primary === this.id;
+  }
+
+  /** A fault calls this whenever it does its harm, so that a run can tell whether the fault has taken place. */
+  noteAct(): void {
+    this.actedMs ??= this.world.nowMs;
+    if (this.actedAsPrimaryMs === undefined && this.leads) this.actedAsPrimaryMs = this.world.nowMs;
   }
 
   async start(): Promise<void> {
@@ -208,7 +219,10 @@ export class CostReplica {
 
   private log(): VoteLog {
     const random = this.world.random.split(`disk of ${this.name}`);
-    const sync = (): void => this.charge(0.75 * this.syncUs + random.exponential(0.25 * this.syncUs));
+    const sync = (): void => {
+      this.charge(0.75 * this.syncUs + random.exponential(0.25 * this.syncUs));
+      this.onSync();
+    };
     return {
       recovered: [],
       append: ({ length }) => this.charge(length * PRICES.logByte),

@@ -41,10 +41,21 @@ export const together =
     for (const tactic of tactics) tactic(replica, world, all);
   };
 
+export function crash(replica: CostReplica): void {
+  replica.noteAct();
+  replica.exit();
+}
+
+export function hang(replica: CostReplica): void {
+  replica.noteAct();
+  replica.process.kill();
+}
+
 export const syncIn =
   (ms: number): Tactic =>
   (replica) => {
     replica.syncUs = 1_000 * ms;
+    replica.onSync = () => replica.noteAct();
   };
 
 /** While the replica leads, it takes each request `ms` late. */
@@ -52,8 +63,9 @@ export const delayBy =
   (ms: number): Tactic =>
   (replica) => {
     replica.incoming = (_from, frame, pass) => {
-      if (is(frame, TAG.BUNDLE) && replica.leads) replica.process.after(1_000 * ms, pass);
-      else pass();
+      if (!is(frame, TAG.BUNDLE) || !replica.leads) return pass();
+      replica.noteAct();
+      replica.process.after(1_000 * ms, pass);
     };
   };
 
@@ -64,8 +76,9 @@ export function awaitRelay(
   isChosen: (frame: Uint8Array) => boolean = () => true,
 ): void {
   replica.incoming = (from, frame, pass) => {
-    if (!is(frame, TAG.BUNDLE) || !replica.leads || !isChosen(frame)) pass();
-    else if (from === "peer") replica.process.after(1_000 * ms, pass);
+    if (!is(frame, TAG.BUNDLE) || !replica.leads || !isChosen(frame)) return pass();
+    replica.noteAct();
+    if (from === "peer") replica.process.after(1_000 * ms, pass);
   };
 }
 
@@ -84,14 +97,15 @@ export function leaveOneOut(replica: CostReplica, { cluster }: CostWorld): void 
     const isProposal = is(frame, TAG.PROPOSAL, TAG.COMPACT_PROPOSAL);
     const isWithheld = is(frame, TAG.VOTES, TAG.DECISION) || (isProposal && to === victim);
     if (!isWithheld || !replica.leads) pass(frame);
+    else replica.noteAct();
   };
 }
 
 export function delayCertificates(replica: CostReplica): void {
   replica.outgoing = (_to, frame, pass) => {
-    if (is(frame, TAG.PREPARED, TAG.COMMITTED) && replica.leads)
-      replica.process.after(1_000 * LATE_MS, () => pass(frame));
-    else pass(frame);
+    if (!is(frame, TAG.PREPARED, TAG.COMMITTED) || !replica.leads) return pass(frame);
+    replica.noteAct();
+    replica.process.after(1_000 * LATE_MS, () => pass(frame));
   };
 }
 
@@ -101,6 +115,7 @@ export function claimToLag(replica: CostReplica, { codec }: CostWorld): void {
     if (decoded?.ok !== true || decoded.value.type !== "status") return pass(frame);
     const executedSeq = seqNum(Math.max(0, decoded.value.status.executedSeq - CLAIMED_LAG_SLOTS));
     const status = { ...decoded.value.status, stableSeq: seqNum(0), executedSeq, slots: new Uint8Array(0) };
+    replica.noteAct();
     pass(codec.encodePeer({ type: "status", status }));
   };
 }
@@ -130,7 +145,9 @@ export const blame =
 
 export const complain: Tactic = blame(() => true);
 
-export function stopOnPurpose({ core, name }: CostReplica, world: CostWorld): void {
+export function stopOnPurpose(replica: CostReplica, world: CostWorld): void {
+  const { core, name } = replica;
+  replica.noteAct();
   core
     .resign()
     .then(() => core.stop())
@@ -161,8 +178,9 @@ export function leaveHoles(replica: CostReplica, world: CostWorld): void {
     const decoded = is(frame, TAG.PROPOSAL) ? world.codec.decodePeer(frame) : undefined;
     if (decoded?.ok !== true || decoded.value.type !== "pre-prepare") return outgoing(to, frame, pass);
     const waitMs = (closesAtMs.get(decoded.value.batch.bundles[0]?.digest) ?? 0) - world.nowMs;
-    if (waitMs > 0) process.after(1_000 * waitMs, () => pass(frame));
-    else pass(frame);
+    if (waitMs <= 0) return pass(frame);
+    replica.noteAct();
+    process.after(1_000 * waitMs, () => pass(frame));
   };
 }
 
@@ -178,6 +196,8 @@ export function serveDecoys(replica: CostReplica, world: CostWorld, all: readonl
     const isCensoring = replica.leads && line.length > 0 && line.length < DECOYS.count - 1;
     const isHeld = isCensoring || line.some(({ digest }) => digest === bundle?.digest);
     if (bundle === undefined || !isHeld || served.has(bundle.digest)) pass();
+    // Holding back a decoy harms nobody.
+    else if (bundle.client !== line[0]?.client) replica.noteAct();
   };
   every(replica, DECOYS.serveMs, () => {
     if (!replica.leads) {

@@ -23,7 +23,11 @@ export const intrude =
   (load: Load): Tactic =>
   (replica, world, all) => {
     if (replica.id !== 0) return;
-    for (let machine = 0; machine < load.clients; machine++) new CostClient(world, load, INTRUDERS, machine).start(all);
+    for (let machine = 0; machine < load.clients; machine++) {
+      const client = new CostClient(world, load, INTRUDERS, machine);
+      client.onAnswer = () => replica.noteAct();
+      client.start(all);
+    }
   };
 
 /** Sends the leader a bundle every `ms`, and waits for no answer. `next` returns the name of its key and its job. */
@@ -92,9 +96,11 @@ export const leaveWork =
       return world.codec.makeBundle({ ...ids, key, operations });
     };
     const isLate = (): boolean => world.nowMs - sinceMs >= atMs;
-    const prompt = monopolise(replica, world, (keys) =>
-      isLate() ? [...Array.from({ length: FULL_BLOCK.bundles }, rows), keys.sign("last", jobOf(FULL_BLOCK.last))] : [],
-    );
+    const prompt = monopolise(replica, world, (keys) => {
+      if (!isLate()) return [];
+      replica.noteAct();
+      return [...Array.from({ length: FULL_BLOCK.bundles }, rows), keys.sign("last", jobOf(FULL_BLOCK.last))];
+    });
     every(replica, 10, () => {
       if (!replica.leads) sinceMs = world.nowMs;
       const isDue = isLate() ? replica.core.status().pendingBundles < 8 : world.nowMs - promptedMs >= FILLER_MS;

@@ -34,5 +34,8 @@ export function delayMsOf(distances: Distances, from: number, to: number): numbe
   return sites[from % sites.length]?.[to % sites.length] ?? 0;
 }
 
+export const longestDelayMsOf = (distances: Distances): number =>
+  typeof distances === "number" ? distances : Math.max(...LAYOUTS[distances].flat());
+
 export const describeDistances = (distances: Distances): string =>
   typeof distances === "number" ? `delays of ${distances} ms` : `the layout "${distances}"`;
