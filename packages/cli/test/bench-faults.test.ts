@@ -1,7 +1,7 @@
 /** Runs `bench faults` with distant replicas and one client, because such a run has few events. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 import { run } from "./run.ts";
 
@@ -14,6 +14,10 @@ interface Row {
   readonly percentOfDead: number;
   readonly wholeRate: number;
   readonly deadRate: number;
+  readonly usualWholeRate: number;
+  readonly longestMs: number;
+  readonly seconds: number;
+  readonly tookPlace?: string;
 }
 
 const root = suiteDirectory();
@@ -73,6 +77,64 @@ test("a plot shows a second without service, and a later run removes the plots t
   expect(readFileSync(join(root, "out.html"), "utf8")).toContain(svg);
   await bench("--fault crash --seconds 1 --csv", csv);
   expect(["hang", "crash"].map((fault) => existsSync(join(root, `out-${fault}.svg`)))).toEqual([false, true]);
+});
+
+describe("a run checks that its fault took place", () => {
+  const distant = (line: string, ...args: string[]) =>
+    run("bench", "faults", ...`--delay 100 --clients 1 ${line}`.split(" "), ...args);
+  const rowsOf = async (line: string) => (JSON.parse((await distant(line, "--json")).out) as { rows: [Row, Row] }).rows;
+
+  test("by default it goes on until the attacker has led, and is compared with equally long runs", async () => {
+    const [none, attack] = await rowsOf("--fault usurper-holes");
+    expect([none.seconds, attack.tookPlace]).toEqual([15, "yes"]);
+    expect(attack.longestMs).toBeGreaterThan(2_000);
+    expect(attack.percentWhole).toBeLessThan(90);
+
+    const [equallyLong, repeated] = await rowsOf(`--fault usurper-holes --seconds ${attack.seconds}`);
+    expect(attack.usualWholeRate).toBe(equallyLong.wholeRate);
+    expect(repeated).toEqual(attack);
+  });
+
+  test("a run that is too short keeps its length and status, and names a length that is enough", async () => {
+    const csv = join(root, "short.csv");
+    const { exit, out } = await distant("--fault usurper --seconds 5 --csv", csv);
+    expect(exit).toBe(0);
+    const [warning = "", needed] = /too short for usurper .* --seconds (\d+)/.exec(out) ?? [];
+    for (const file of ["short.json", "short.html"]) expect(readFileSync(join(root, file), "utf8")).toContain(warning);
+    expect(readFileSync(csv, "utf8")).toMatch(/,seconds,took_place,.*\r\npbft,4,usurper,.*,5,no,/s);
+    expect(readFileSync(join(root, "short-usurper.svg"), "utf8")).toContain("ended before this fault");
+
+    const enough = await distant(`--fault usurper --seconds ${needed}`);
+    expect(enough.out).toMatch(/^usurper .* yes$/m);
+    expect(enough.out).not.toContain("WARNING");
+  });
+
+  test.each([
+    ["hang", 1, "no other replica has taken over"],
+    ["stalling-primary", 3, "no other replica has taken over"],
+  ])("%s has had only a part of its effect after %i s", async (fault, seconds, missing) => {
+    const [, row] = await rowsOf(`--fault ${fault} --seconds ${seconds}`);
+    expect(row).toMatchObject({ tookPlace: "in part", missing: expect.stringContaining(missing) as string });
+  });
+
+  test("a run gives up on a fault that cannot have its effect, and says so", async () => {
+    const { exit, out } = await distant("--engine raft --delay 1000 --fault heavy-client");
+    expect(exit).toBe(0);
+    expect(out).toMatch(/WARNING: heavy-client .* had no effect in 30 s/);
+  });
+
+  test("a fault that does no harm is told from one that did not take place", async () => {
+    const { out } = await distant("--fault false-lag,slow-backup --seconds 5");
+    expect(out).toMatch(/took place, but did not lower the rate \(.*\): false-lag\.$/m);
+    expect(out).toContain("too short for slow-backup");
+  });
+});
+
+test("the text, the JSON result and the page say what the figures leave out", async () => {
+  const { out } = await bench("--fault crash --seconds 1 --csv", join(root, "limits.csv"));
+  const { leavesOut } = JSON.parse(readFileSync(join(root, "limits.json"), "utf8")) as { leavesOut: string[] };
+  const sentence = leavesOut.find((one) => one.includes("no bound")) ?? "The sentence is missing.";
+  for (const report of [out, readFileSync(join(root, "limits.html"), "utf8")]) expect(report).toContain(sentence);
 });
 
 test.each([

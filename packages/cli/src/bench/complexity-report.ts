@@ -175,6 +175,7 @@ export function reportComplexity(
     records: rows.map((row) => ({ ...recordOf(row, types), ...(hasSketches && { kind: kindOf(row) }) })),
     json: { rows: rows.map((row) => ({ ...row, kind: kindOf(row) })), mismatches },
     lines: [...(mismatches.length === 0 ? verdict : mismatches), ...notes],
+    leavesOut: [],
     exit: mismatches.length === 0 ? EXIT.ok : EXIT.internal,
   };
 }

@@ -111,6 +111,18 @@ function plotsOf(rows: readonly LoadRow[], axis: "n" | "f", title: string): Plot
   }));
 }
 
+/** Only a cluster that was already running has no CPU time. */
+function leavesOutOf(rows: readonly LoadRow[]): string[] {
+  const isOwnCluster = rows.some(({ rounds }) => rounds.some(({ cpuUs }) => Number.isFinite(cpuUs)));
+  return [
+    "The rounds begin after the warm-up, and are too short to show what a long history costs.",
+    "The benchmark makes no replica lie or hang. `narses bench faults` simulates such faults.",
+    isOwnCluster
+      ? "All replicas and clients share this machine's cores and disk. No network limits the bandwidth or loses packets."
+      : "The figures include neither the replicas' CPU time nor the operations of the cluster's other clients.",
+  ];
+}
+
 export function reportLoad(rows: readonly [LoadRow, ...LoadRow[]], axis: "n" | "f", title: string): Findings {
   const isSweep = rows.length > 1;
   const metrics: Record<string, Metric> = {};
@@ -142,6 +154,7 @@ export function reportLoad(rows: readonly [LoadRow, ...LoadRow[]], axis: "n" | "
     ),
     json: { ...(!isSweep && results[0]), rows: results },
     lines: rows.flatMap((row) => linesOf(row).map((line) => (isSweep ? `${pointName(row)}: ${line}` : line))),
+    leavesOut: leavesOutOf(rows),
     exit: results.some(({ accepted }) => accepted === 0) ? EXIT.refused : EXIT.ok,
   };
 }

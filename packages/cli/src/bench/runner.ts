@@ -30,6 +30,8 @@ export interface Findings {
   readonly json: object;
   /** The sentences below the tables. */
   readonly lines: readonly string[];
+  /** Sentences on what the figures leave out. The text, the JSON result and the page all carry them. */
+  readonly leavesOut: readonly string[];
   readonly exit: Exit;
 }
 
@@ -46,6 +48,13 @@ export interface Benchmark<Point, Row> {
   measure(point: Point): Promise<Row>;
   report(rows: readonly [Row, ...Row[]]): Findings;
 }
+
+const LEAVES_OUT = "What the figures leave out";
+
+export const leavesOutText = (sentences: readonly string[], title: string = LEAVES_OUT): string[] => [
+  `${title}:`,
+  ...sentences.map((sentence) => `- ${sentence}`),
+];
 
 const generatorOf = (command: Command): string => `narses bench ${command.name()}`;
 
@@ -65,7 +74,7 @@ function commandLineOf(command: Command): string {
 }
 
 /** Only Linux counts the caches that it can drop as free. */
-const memoryAvailable = (): number =>
+export const memoryAvailable = (): number =>
   Math.min(process.platform === "linux" ? freemem() : totalmem(), process.constrainedMemory() || Infinity);
 
 /** Returns the points to measure, and adds a note for each of the others. */
@@ -145,12 +154,24 @@ export async function runBenchmark<Point, Row>(
     notes.push(`The run ended after ${rows.length} of ${points.length} rows: ${failureOf(failure).message}.`);
   }
 
-  const { outcome, records, json, lines, exit } = benchmark.report(rows as [Row, ...Row[]]);
+  const { outcome, records, json, lines, leavesOut, exit } = benchmark.report(rows as [Row, ...Row[]]);
   const environment = finish();
-  const sections = [{ title: "Notes", text: [...lines, ...notes] }, ...(outcome.sections ?? [])];
+  const sections = [
+    { title: "Notes", text: [...lines, ...notes] },
+    { title: LEAVES_OUT, text: leavesOut },
+    ...(outcome.sections ?? []),
+  ];
   const report = resultOf(command.name(), benchmark.title, environment, { ...outcome, sections });
   const origin = { version: environment.version, command: environment.command, settings };
-  const result = { generator: generatorOf(command), ...origin, ...json, notes, exponents: fitsOf(report), report };
+  const result = {
+    generator: generatorOf(command),
+    ...origin,
+    ...json,
+    notes,
+    leavesOut,
+    exponents: fitsOf(report),
+    report,
+  };
   let files: object | undefined;
   if (csv !== undefined) {
     const full = records.map((record) => ({ ...record, ...origin, settings: JSON.stringify(settings) }));
@@ -165,7 +186,8 @@ export async function runBenchmark<Point, Row>(
       : `Written: ${Object.values(files).flat().filter(Boolean).join(", ")}`;
   const tables = [...report.summary, ...fitTables(report)].map(textOf);
   const made = `Narses ${origin.version}: ${origin.command}\nSettings: ${JSON.stringify(settings)}`;
-  output.result({ ...result, files }, [benchmark.title, "", ...tables, ...lines, ...notes, made, written].join("\n"));
+  const text = [benchmark.title, "", ...tables, ...lines, ...notes, "", ...leavesOutText(leavesOut), "", made, written];
+  output.result({ ...result, files }, text.join("\n"));
   if (failure !== undefined) throw failure;
   return exit;
 }

@@ -1,5 +1,6 @@
 /** `bench faults` measures in simulated time what service is left under each fault. */
-import { InvalidArgumentError, type Command } from "commander";
+import { getHeapStatistics } from "node:v8";
+import { InvalidArgumentError, Option, type Command } from "commander";
 import { bundleBytes, type Protocol } from "@narses/complexity";
 import { faultsOf, nameOf } from "@narses/complexity/internal";
 import { DEFAULT_PARAMETERS, REPLICAS_MAX } from "@narses/core";
@@ -7,13 +8,15 @@ import {
   describeDistances,
   FAULTS,
   LAYOUTS,
-  measureService,
   PRICES,
+  secondsNeeded,
   type Distances,
+  type Experiment,
   type FaultName,
 } from "@narses/simulator/internal";
-import { reportFaults, type FaultPoint, type FaultRow } from "../bench/faults-report.ts";
-import { runBenchmark } from "../bench/runner.ts";
+import { FaultRuns, measuredSecondsOf } from "../bench/fault-runs.ts";
+import { reportFaults, SECONDS_MAX, type FaultPoint, type FaultRow } from "../bench/faults-report.ts";
+import { memoryAvailable, runBenchmark } from "../bench/runner.ts";
 import { clustersOf, enginesOption, namesOption, numbersOption } from "../bench/sizes.ts";
 import type { CommandContext, Runner } from "../context.ts";
 import { usage, type Exit } from "../failure.ts";
@@ -25,6 +28,8 @@ const PAYLOAD_BYTES_MAX = DEFAULT_PARAMETERS.bundleBytesMax - bundleBytes(1, 5);
 const WARM_UP_SECONDS = 2;
 /** A replica keeps about this much for each operation beside its payload. */
 const KEPT_BYTES = 500;
+/** A run waits for its fault this many times as long as that should take. */
+const PATIENCE = 2;
 
 interface Flags {
   readonly n?: readonly number[];
@@ -39,8 +44,6 @@ interface Flags {
 }
 
 const canOccur = (fault: FaultName, protocol: Protocol): boolean => FAULTS[fault].only?.includes(protocol) ?? true;
-
-const measuredSecondsOf = ({ seconds }: Flags): number => Math.ceil(seconds / 3);
 
 /** Each cluster first runs without a fault, because its other runs are compared with that one. */
 function pointsOf({ engine, n, fault: chosen }: Flags): FaultPoint[] {
@@ -70,42 +73,66 @@ function memoryOf({ n }: FaultPoint, { clients, inFlight, payloadBytes, delay, b
   return n * (waiting + rate * (WARM_UP_SECONDS + seconds)) * (payloadBytes + KEPT_BYTES);
 }
 
-/** `deadRates` keeps the runs with a dead replica, because many faults share one. */
-async function measure(
-  signal: AbortSignal,
-  point: FaultPoint,
-  flags: Flags,
-  deadRates: Map<string, number>,
-): Promise<FaultRow> {
+/** Returns how long a run may grow while it waits for its fault. It never outgrows the memory. */
+function secondsMaxOf(point: FaultPoint, flags: Flags, needed: number): number {
+  const memory = Math.min(memoryAvailable(), getHeapStatistics().heap_size_limit);
+  let seconds = Math.max(flags.seconds, PATIENCE * needed);
+  while (seconds > flags.seconds && memoryOf(point, { ...flags, seconds }) > memory) seconds--;
+  return seconds;
+}
+
+function experimentOf({ protocol, n, fault: name }: FaultPoint, flags: Flags): Experiment {
   const { clients, inFlight, payloadBytes } = flags;
-  const fault = point.fault === "none" ? undefined : FAULTS[point.fault];
-  const experiment = {
-    ...point,
+  const fault = name === "none" ? undefined : FAULTS[name];
+  return {
+    protocol,
+    n,
     fault,
     distances: flags.delay,
     mbit: flags.bandwidth,
-    load: [{ clients, inFlight, payloadBytes, job: fault?.job }] as const,
+    load: [{ clients, inFlight, payloadBytes, job: fault?.job }],
     warmUpSeconds: WARM_UP_SECONDS,
     seconds: flags.seconds,
-    measuredSeconds: measuredSecondsOf(flags),
+    measuredSeconds: measuredSecondsOf,
   };
-  const { groups, replacedMs = NaN, viewChanges, waste } = await measureService(experiment, signal);
-  const victim = JSON.stringify([nameOf(point), fault?.strikes, fault?.job]);
-  if (point.fault === "crash") deadRates.set(victim, groups[0].wholeRate);
-  if (fault !== undefined && fault.strikes !== "all" && !deadRates.has(victim)) {
-    const dead = await measureService({ ...experiment, fault: { ...FAULTS.crash, strikes: fault.strikes } }, signal);
-    deadRates.set(victim, dead.groups[0].wholeRate);
-  }
-  const rotations = viewChanges.filter(({ isRotation }) => isRotation).length;
-  const deadRate = deadRates.get(victim) ?? NaN;
-  return { ...point, ...groups[0], deadRate, replacedMs, viewChanges: viewChanges.length, rotations, waste };
+}
+
+async function measure(point: FaultPoint, flags: Flags, runs: FaultRuns, mayExtend: boolean): Promise<FaultRow> {
+  const experiment = experimentOf(point, flags);
+  const { fault } = experiment;
+  const needed = fault === undefined ? NaN : secondsNeeded(fault, experiment);
+  const secondsMax = mayExtend && fault !== undefined ? secondsMaxOf(point, flags, needed) : undefined;
+  const { seconds, effect, groups, replacedMs, viewChanges, waste } = await runs.measure({ ...experiment, secondsMax });
+
+  // Rotations change the rate, so a run is compared only with equally long ones.
+  const usual = await runs.ratesOf({ ...experimentOf({ ...point, fault: "none" }, flags), seconds, secondsMax });
+  const dead =
+    fault === undefined || fault.strikes === "all"
+      ? undefined
+      : await runs.ratesOf({ ...experiment, fault: { ...FAULTS.crash, strikes: fault.strikes }, seconds, secondsMax });
+  return {
+    ...point,
+    ...groups[0],
+    deadRate: dead?.wholeRate ?? NaN,
+    replacedMs: replacedMs ?? NaN,
+    viewChanges: viewChanges.length,
+    rotations: viewChanges.filter(({ isRotation }) => isRotation).length,
+    waste,
+    usualRate: usual.rate > 0 ? usual.rate : NaN,
+    usualWholeRate: usual.rate > 0 ? usual.wholeRate : NaN,
+    seconds,
+    secondsNeeded: needed,
+    tookPlace: effect?.tookPlace,
+    missing: effect?.missing,
+  };
 }
 
 function faults(context: CommandContext, command: Command, flags: Flags): Promise<Exit> {
-  const { delay, bandwidth, clients, inFlight, payloadBytes, seconds } = flags;
+  const { delay, bandwidth, clients, inFlight, payloadBytes } = flags;
   const network = `${describeDistances(delay)}, uplinks of ${count(bandwidth)} Mbit/s`;
   const load = `${plural(clients, "client")} with ${count(inFlight)} × ${count(payloadBytes)} bytes in flight`;
-  const deadRates = new Map<string, number>();
+  const mayExtend = command.getOptionValueSource("seconds") === "default";
+  const runs = new FaultRuns(context.signal);
   return runBenchmark<FaultPoint, FaultRow>(context, command, {
     title: `Service under faults, in simulated time: ${network}, ${load}`,
     points: pointsOf(flags),
@@ -113,8 +140,8 @@ function faults(context: CommandContext, command: Command, flags: Flags): Promis
     nameOf: (point) => (point.fault === "none" ? nameOf(point) : `${nameOf(point)}, ${point.fault}`),
     problemOf,
     memoryOf: (point) => memoryOf(point, flags),
-    measure: (point) => measure(context.signal, point, flags, deadRates),
-    report: (rows) => reportFaults(rows, seconds, measuredSecondsOf(flags)),
+    measure: (point) => measure(point, flags, runs, mayExtend),
+    report: (rows) => reportFaults(rows, flags.seconds, mayExtend),
   });
 }
 
@@ -158,7 +185,11 @@ export function addFaultsBenchmark(group: Command, runner: Runner): void {
     .option("--clients <N>", "number of clients, each with its own key and machine", integerOption(1, 1_024), 2)
     .option("--in-flight <N>", "operations that each client keeps in flight", integerOption(1, 4_096), 1)
     .option("--payload-bytes <N>", "bytes of each operation", integerOption(0, PAYLOAD_BYTES_MAX), 128)
-    .option("--seconds <N>", "simulated time after each fault begins", integerOption(1, 600), 15)
+    .addOption(
+      new Option("--seconds <N>", "simulated time after each fault begins")
+        .argParser(integerOption(1, SECONDS_MAX))
+        .default(15, "15, and longer until the fault has had its effect"),
+    )
     .option("--csv <FILE>", "write the figures to FILE, and beside it as .json, as a page (.html) and as plots (.svg)")
     .addHelpText("after", faultsHelp());
   examples(command, [

@@ -1,5 +1,6 @@
 /** `bench forks` searches a sketch for a run in which honest replicas disagree. */
 import type { Command } from "commander";
+import { leavesOutText } from "../bench/runner.ts";
 import { numbersOption } from "../bench/sizes.ts";
 import type { Search } from "../bench/sketch/search.ts";
 import { SKETCH_NAMES } from "../bench/sketch/shipped.ts";
@@ -15,6 +16,12 @@ interface Flags {
   readonly seeds: number;
   readonly html?: string;
 }
+
+const LEAVES_OUT = [
+  "The search does not test liveness.",
+  "A scenario ends after a few views and decisions, and no honest replica restarts in it.",
+  "A Byzantine replica invents no message, so a lie that the sketch does not give to mayLie stays untried.",
+];
 
 function describe(
   name: string,
@@ -55,7 +62,8 @@ async function forks({ output, signal }: CommandContext, name: string, flags: Fl
     writeNewFile(html, withFork(await playgroundPage(), file.bundle, { name, trace: fork.trace }));
   }
   const found = fork && { description: fork.description, n: fork.trace.n, events: fork.trace.steps.length, page: html };
-  output.result({ sketch: name, scenarios, deciding, fork: found ?? null }, describe(name, search, flags).join("\n"));
+  const text = [...describe(name, search, flags), "", ...leavesOutText(LEAVES_OUT, "What the search leaves out")];
+  output.result({ sketch: name, scenarios, deciding, fork: found ?? null, leavesOut: LEAVES_OUT }, text.join("\n"));
   if (fork !== undefined) return EXIT.unverified;
   return deciding === 0 ? EXIT.unreachable : EXIT.ok;
 }
