@@ -14,6 +14,11 @@ const CRASH_ENGINES = [
   ["basicPaxos", "Basic Paxos"],
 ] as const;
 
+const LEAVES_OUT =
+  "**What these counts leave out.** Every message takes one delay, and no replica lies. The bytes leave out what the " +
+  "transport adds. An election begins when its candidate's timer has run out, and a state transfer begins with its " +
+  "first request. The closed forms of other protocols are not counted at all.";
+
 /** The columns are the fields of the rows. */
 const tableOf = (title: string, rows: readonly object[]): Table => ({
   title,
@@ -68,5 +73,8 @@ export async function furtherCounts(length: Length, progress: (text: string) => 
     tableOf("Raft and Paxos. A push announces a decision, and a takeover is an election with open slots", crashes),
     tableOf("A state transfer to an empty replica, from n − 1 donors", transfers),
   ];
-  return { checks: checks.all, sections: [{ title: "Further counts", tables, plots: [OTHER_PROTOCOLS] }] };
+  return {
+    checks: checks.all,
+    sections: [{ title: "Further counts", text: [LEAVES_OUT], tables, plots: [OTHER_PROTOCOLS] }],
+  };
 }

@@ -150,6 +150,7 @@ export function pipeline(n: number, depth: number, checks: Checks): PipelineRow 
   cluster.settle();
   const { tally } = cluster;
   const name = `n = ${n}, ${depth} slots at once, votes merged`;
+  checks.equal(`${name}, slots that were answered`, cluster.answered.size, depth);
   checkNormal(checks, name, tally, n, shape(1, 1), { times: depth, depth });
   checks.equal(`${name}, waits for the disk`, tally.fsyncs, normalCase(n, shape(1, 1), depth).fsyncs * depth);
   const per = (value: number): number => value / depth;

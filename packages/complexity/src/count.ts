@@ -1,11 +1,12 @@
 /** Plays a scenario with real engines on the lock-step network, and counts what that takes. */
-import { assert, replicaId, seqNum, type AnyProtocol } from "@narses/core";
+import { replicaId, seqNum, type AnyProtocol } from "@narses/core";
 import { newCount } from "./clusters/crash-cluster.ts";
 import { EngineCluster, MULTI_PAXOS, RAFT } from "./clusters/engine-cluster.ts";
 import { MemoryCluster, WALL_MS } from "./clusters/memory-cluster.ts";
 import { newTally, total } from "./clusters/tally.ts";
 import { busiestBytesOf, merged, typeOf, volumeOf, type Traffic, type Volume } from "./clusters/traffic.ts";
 import type { Cluster, Costs, Load, Row } from "./costs.ts";
+import { requireTookPlace, type Snapshot } from "./outcome.ts";
 import { batchOf, faultsOf, isByzantine, parametersOf, stepsOf, type Case, type Step } from "./scenario.ts";
 import { closedFormOf } from "./theory/batch.ts";
 import { closedFormOfCase } from "./theory/scenarios.ts";
@@ -76,37 +77,26 @@ function* play(model: Model, step: Step, one: Case): Generator<void> {
   }
 }
 
-/** A scenario that stalled half-way would look cheap, so its outcome is checked. */
-function requireFinished(model: Model, one: Case): void {
-  const running = Array.from({ length: one.n }, (_, id) => id).filter((id) => !model.crashed.has(id));
-  const statuses = running.map((id) => model.status(id));
-  if (one.scenario === "checkpoint")
-    assert(
-      statuses.every(({ stableSeq }) => stableSeq === 2 * one.slots),
-      "the checkpoint became stable",
-    );
-  if (one.scenario !== "view-change") return;
-  const last = parametersOf(one).checkpointInterval + one.slots;
-  assert(
-    statuses.every(({ active, primary }) => active && running.includes(primary)),
-    "there is a new primary",
-  );
-  assert(
-    statuses.some(({ executedSeq }) => executedSeq >= last),
-    "the open slots were decided",
-  );
-}
+const snapshotOf = (model: Model, { n }: Case): Snapshot => ({
+  statuses: Array.from({ length: n }, (_, id) => model.status(id)),
+  crashed: new Set(model.crashed),
+});
 
 /** Counts a case that has no problem (see `problemOfCase`). It pauses after each round, so a caller can give up. */
-export function* counting(one: Case): Generator<void, CountedCase> {
+export function* counting(
+  one: Case,
+  steps: readonly Step[] = stepsOf(one, 0, parametersOf(one)),
+): Generator<void, CountedCase> {
   const model = modelOf(one);
   model.heldCheckpoints = [];
   yield* settle(model);
-  for (const step of stepsOf(one, 0, parametersOf(one))) {
+  let before = snapshotOf(model, one);
+  for (const step of steps) {
+    if (step.type === "count") before = snapshotOf(model, one);
     yield* play(model, step, one);
     yield* settle(model);
   }
-  requireFinished(model, one);
+  requireTookPlace(one, before, snapshotOf(model, one));
   const { tally } = model;
   const { requests, replies } = tally;
   const byReplica = [{}, ...model.sent.values()];

@@ -2,6 +2,7 @@
 export { addTo, busiestBytesOf, merged, typeOf, volumeOf, type Traffic, type Volume } from "./clusters/traffic.ts";
 export { type Costs, isEngine } from "./costs.ts";
 export { counting, type CountedCase } from "./count.ts";
+export { requireTookPlace, type Snapshot } from "./outcome.ts";
 export { againstSize, costChecks, costPlots, costTable, labelOf, nameOf } from "./report/costs.ts";
 export { costRecordOf, csvOf, type CsvRecord } from "./report/csv.ts";
 export { describeEnvironment, observeEnvironment, type Environment } from "./report/environment.ts";

@@ -1,7 +1,8 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { countBatch, problemOf, toCsv, toPage, type Protocol } from "../src/index.ts";
-import { countCase } from "../src/count.ts";
+import { countCase, counting } from "../src/count.ts";
 import { exponentOf } from "../src/report/plot.ts";
+import { parametersOf, stepsOf, type Case, type Step } from "../src/scenario.ts";
 
 test.each<Protocol>(["pbft", "linear", "raft", "paxos"])(
   "%s meets its closed forms with any tolerated number of crashes",
@@ -57,6 +58,32 @@ test.each<Protocol>(["pbft", "linear", "raft", "paxos", "classic"])(
     }
   },
 );
+
+describe.each<Protocol>(["pbft", "raft"])("%s gives no counts for a scenario that did not take place", (protocol) => {
+  const VIEW_CHANGE = { scenario: "view-change", slots: 3, open: 1 } as const;
+  const CHECKPOINT = { scenario: "checkpoint", slots: 3 } as const;
+  const without = (type: Step["type"]) => (steps: readonly Step[]) => steps.filter((step) => step.type !== type);
+  const withoutLast = (steps: readonly Step[]) => steps.slice(0, -1);
+  const countingLate = (steps: readonly Step[]): Step[] => [...steps, { type: "count" }];
+  const crashingBackup = (steps: readonly Step[]) =>
+    steps
+      .map((step) => (step.type === "crash" && step.replicas[0] === 0 ? { ...step, replicas: [3] } : step))
+      .slice(0, -1);
+
+  test.each<[string, Partial<Case>, (steps: readonly Step[]) => readonly Step[]]>([
+    ["0 replicas had crashed instead of 1", { crashed: 1 }, without("crash")],
+    ["the batch was not decided", {}, without("submit")],
+    ["the primary had not crashed", VIEW_CHANGE, crashingBackup],
+    ["the open slots were decided before the crash", VIEW_CHANGE, without("lose")],
+    ["there is no new primary", VIEW_CHANGE, withoutLast],
+    ["the new primary has not decided the open slots", { ...VIEW_CHANGE, open: 2 }, without("submit")],
+    ["the checkpoint was stable before the count", CHECKPOINT, countingLate],
+    ["the checkpoint did not become stable", CHECKPOINT, withoutLast],
+  ])("it notices that %s", (problem, settings, spoil) => {
+    const one = { ...FOUR, protocol, ...settings };
+    expect(() => [...counting(one, spoil(stepsOf(one, 0, parametersOf(one))))]).toThrow(problem);
+  });
+});
 
 test("a view change of 16 replicas with 8 open slots takes less than a megabyte, however many are decided", () => {
   const bytesAfter = (slots: number) =>

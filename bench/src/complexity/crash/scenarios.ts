@@ -91,19 +91,15 @@ function log<M>(
   const theory = theoryOf(0);
   const elect = (id: number, open: number): CrashCost | undefined => {
     const form = theoryOf(open).election;
+    if (form === undefined) return undefined;
     const candidate = replicaId(id);
-    return (
-      form &&
-      check(
-        checks,
-        `${name}, new leader with ${open} open slots`,
-        costOf(cluster, form, () => {
-          cluster.stand(candidate);
-          return rounds(cluster, () => cluster.leads(candidate));
-        }),
-        form,
-      )
-    );
+    const cost = costOf(cluster, form, () => {
+      cluster.stand(candidate);
+      return rounds(cluster, () => cluster.leads(candidate));
+    });
+    const election = `${name}, new leader with ${open} open slots`;
+    checks.equal(`${election}: the candidate leads`, Number(cluster.leads(candidate)), 1);
+    return check(checks, election, cost, form);
   };
   const isKnown = (): boolean => new Set(cluster.executed).size === 1;
   const announce = (): number => {
@@ -128,12 +124,14 @@ function log<M>(
   const alone = costOf(cluster, theory.batch, () => answers(cluster, () => cluster.submit()) + announce()).messages;
   checks.equal(`${name}, a batch alone: messages`, alone, theory.batch.messages + theory.push.messages);
   checks.equal(`${name}, a batch alone: every replica knows of it`, isKnown() ? 1 : 0, 1);
+  const answered = cluster.answered.length;
   const read = check(
     checks,
     `${name}, a linearizable read`,
     costOf(cluster, theory.read, () => answers(cluster, () => cluster.read())),
     theory.read,
   );
+  checks.equal(`${name}, reads that were answered`, cluster.answered.length - answered, 1);
   if (n === 1) return { election, batch, push, alone, read, takeover: undefined };
   costOf(cluster, theory.push, announce);
   cluster.lose = cluster.acknowledges;

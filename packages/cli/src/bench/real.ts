@@ -6,9 +6,11 @@ import {
   busiestBytesOf,
   merged,
   parametersOf,
+  requireTookPlace,
   stepsOf,
   volumeOf,
   type Case,
+  type Snapshot,
   type Step,
   type Traffic,
   type Volume,
@@ -82,6 +84,10 @@ class Pacer {
       before = now;
       return isStill && (!this.#isBalanced || arrived >= countOf(samples).messages);
     });
+  }
+
+  get snapshot(): Snapshot {
+    return { statuses: this.samples.map(({ engine }) => engine), crashed: new Set(this.#crashed) };
   }
 
   /** The number of frames that wait at each replica that has not crashed. */
@@ -174,10 +180,13 @@ export function countReal(signal: AbortSignal, one: Case): Promise<RealCount> {
     await pacer.play({ type: "count" }, one);
     // From their first answers, the clients learn which replica leads.
     if (one.scenario === "batch") await pacer.submit(bundles, one.payloadBytes);
+    let before = pacer.snapshot;
     for (const step of stepsOf(one, primaryOf(pacer.samples), parameters)) {
+      if (step.type === "count") before = pacer.snapshot;
       await pacer.play(step, one);
       await pacer.settle();
     }
+    requireTookPlace(one, before, pacer.snapshot);
     const count = countOf(pacer.samples);
     return one.scenario === "batch" && one.crashed === 0
       ? { ...count, unpaced: await unpacedOf(processes, pacer, one) }
