@@ -41,6 +41,21 @@ describe("counts", () => {
     expect(rows.map(({ decides }) => decides)).toEqual([false, true]);
   });
 
+  test("a sketch that stalls before its leader's crash is told from one that stalls after it", async () => {
+    const short = write("short.ts", sourceWith(["simplex", "", "view = next;", "view = next; if (next > 5) return;"]));
+    expect(await rowsOf(`--engine ${short},hotstuff --n 4 --scenario view-change`)).toMatchObject([
+      { decides: false, tookPlace: false },
+      { decides: false, tookPlace: true },
+    ]);
+    const { out } = await run("bench", "complexity", "--engine", short, "--n", "4", "--scenario", "view-change");
+    expect(out).toContain("no leader crashed");
+  });
+
+  test("a crashed replica has a turn where the leaders rotate, and none under a stable leader", async () => {
+    const rows = await rowsOf("--engine simplex,textbook-pbft --n 4 --crashed 1");
+    expect(rows.map(({ tookPlace }) => tookPlace)).toEqual([true, false]);
+  });
+
   test("a sketch's names stay text in the page, the plots and the CSV file", async () => {
     const source = sourceWith(["hotstuff", "", "", ""])
       .replaceAll("VOTE", "=<img>,1")
@@ -51,6 +66,46 @@ describe("counts", () => {
     expect(read("out-bytes.svg")).toContain("&lt;img&gt;.ts");
     expect(read("out.csv")).toContain(`,"'=<img>,1_messages",`);
     expect(csvOf([{ engine: "@mine.ts", change: -1 }], "\n")).toBe("engine,change\n'@mine.ts,-1\n");
+  });
+});
+
+describe("the time between decisions", () => {
+  // The timers of Simplex and Tendermint last 3 delays, and that of textbook PBFT lasts 6.
+  test.each([
+    // A view takes 2 delays. That of a crashed leader takes its timer and a round of SKIP, and decides nothing.
+    ["simplex", 1, 2, (n: number) => (2 * (n - 1) + 4) / (n - 1), 2 + 4],
+    ["simplex", 2, 2, (n: number) => (2 * (n - 2) + 8) / (n - 2), 2 + 8],
+    // A height takes 3 delays. A crashed leader adds two timers and two rounds of votes for nil.
+    ["tendermint", 1, 3, (n: number) => (3 * n + 8) / n, 3 + 8],
+    // The crash costs a timer and a round of VIEW-CHANGE once, because the next primary stays.
+    ["textbook-pbft", 1, 3, () => 3, 3 + 7],
+  ])("%s meets its closed forms with %i crashed", async (name, crashed, period, crashPeriod, longest) => {
+    const rows = await rowsOf(`--engine ${name} --n 7,10 --crashed ${crashed === 1 ? 0 : crashed}`);
+    const coversCycle = name !== "textbook-pbft";
+    expect(rows.map(({ pace }) => pace)).toEqual(
+      [7, 10].map((n) => ({
+        period,
+        crashedLeader: { period: crashPeriod(n), longest, hasCrashed: true, coversCycle },
+      })),
+    );
+  });
+
+  test("the text and the CSV file give rates, and chained HotStuff has none with one of four replicas down", async () => {
+    const csv = join(root, "rates.csv");
+    const line = "bench complexity --engine raft,hotstuff,tendermint --n 4 --delay 50 --csv";
+    const { out } = await run(...line.split(" "), csv);
+    expect(out).toMatch(/^hotstuff \(sketch\) +4 +2 +no decision +– +10 +–$/m);
+    expect(out).toMatch(/^tendermint \(sketch\) +4 +3 +5 +11 +6\.67 +4$/m);
+    const [header, ...records] = readFileSync(csv, "utf8").trimEnd().split("\r\n");
+    const column = header?.split(",").indexOf("crashed_leader_decisions_per_second") ?? NaN;
+    expect(records.map((record) => record.split(",")[column])).toEqual(["", "", "4"]);
+  });
+
+  test("a sketch that fails only after a crash keeps its counts and its exit status", async () => {
+    const source = sourceWith(["simplex", "", "timedOutView = view;", 'throw new RangeError("oops");']);
+    expect(await rowsOf(`--engine ${write("fragile.ts", source)} --n 4`)).toMatchObject([
+      { counted: { messages: 39 }, pace: { period: 2, failure: expect.stringContaining("oops") as string } },
+    ]);
   });
 });
 

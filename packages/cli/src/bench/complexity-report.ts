@@ -16,17 +16,22 @@ import {
   type Table,
 } from "@narses/complexity/internal";
 import { EXIT } from "../failure.ts";
+import { leavesOutOf, scenarioNotes } from "./complexity-notes.ts";
 import type { RealCount } from "./real.ts";
 import type { Findings } from "./runner.ts";
+import { type Pace, paceNotes, pacePlots, paceRecordOf, paceTables } from "./sketch/pace-report.ts";
 import { PRICE_NOTES } from "./sketch/prices.ts";
+import { SHIPPED } from "./sketch/shipped.ts";
 
 /** The model may differ from the real processes by this share. */
 const TOLERANCE = 0.05;
 
 export interface ComplexityRow extends Omit<CountedCase, "protocol"> {
   readonly protocol: string;
-  /** Only a sketch has this field. If it is false, the counts are NaN. */
+  /** Only a sketch has these three fields. If it does not decide, the counts are NaN. */
   readonly decides?: boolean;
+  readonly tookPlace?: boolean;
+  readonly pace?: Pace;
   readonly latencyMs?: number;
   readonly real?: RealCount;
 }
@@ -116,9 +121,14 @@ export function reportComplexity(
   rows: readonly [ComplexityRow, ...ComplexityRow[]],
   axis: "n" | "f",
   title: string,
+  delayMs: number | undefined,
 ): Findings {
   const real = rows.filter((row): row is RealRow => row.real !== undefined);
   const forms = costChecks(rows);
+  for (const row of rows) {
+    const form = SHIPPED.get(row.protocol);
+    if (form && row.pace) forms.equal(`${nameOf(row)}: time between decisions`, row.pace.period, form.period);
+  }
   const processes = new Checks();
   for (const row of real)
     for (const name of ["messages", "bytes"] as const)
@@ -131,13 +141,14 @@ export function reportComplexity(
   if (real.length > 0) verdict.push(`The model is within ${100 * TOLERANCE}% of the real processes.`);
 
   const isBatch = rows[0].scenario === "batch";
-  const isTimed = rows[0].latencyMs !== undefined;
+  const isTimed = delayMs !== undefined;
   const engines = rows.filter(({ protocol }) => isEngine(protocol));
   const hasSketches = engines.length < rows.length;
   const notes = [
     ...(hasSketches ? PRICE_NOTES : []),
-    ...(isTimed ? ["The latency is the message delays times --delay. Processors, disks and bytes take no time."] : []),
-    ...rows.filter(({ decides }) => decides === false).map((row) => `${nameOf(row)} reaches no decision here.`),
+    ...(isTimed ? ["The latency is the message delays times --delay."] : []),
+    ...scenarioNotes(rows),
+    ...paceNotes(rows),
   ];
   const latency = againstSize(rows, axis, (row) => row.latencyMs ?? NaN);
   const busiest = againstSize(rows, axis, (row) => row.busiestBytes);
@@ -154,6 +165,7 @@ export function reportComplexity(
     { id: "client-bytes", title, y: "clients' bytes", ...clients },
     { id: "all-bytes", title, y: "bytes of replicas and clients", ...all },
     { id: "latency", title, y: "latency, ms", isLinear: true, ...latency },
+    ...pacePlots(rows, axis),
   ];
   const metrics: Record<string, Metric> = {};
   for (const row of rows)
@@ -164,6 +176,7 @@ export function reportComplexity(
     outcome: {
       summary: [
         mainTable(rows, isTimed),
+        paceTables(rows, delayMs),
         engines.length > 0 ? clientTable(engines) : [],
         isBatch ? [] : typeTable(rows),
         real.length > 0 ? realTable(real) : [],
@@ -172,10 +185,14 @@ export function reportComplexity(
       checks: [...forms.all, ...processes.all],
       metrics,
     },
-    records: rows.map((row) => ({ ...recordOf(row, types), ...(hasSketches && { kind: kindOf(row) }) })),
+    records: rows.map((row) => ({
+      ...recordOf(row, types),
+      ...(hasSketches && { kind: kindOf(row) }),
+      ...(hasSketches && isBatch && paceRecordOf(row, delayMs)),
+    })),
     json: { rows: rows.map((row) => ({ ...row, kind: kindOf(row) })), mismatches },
     lines: [...(mismatches.length === 0 ? verdict : mismatches), ...notes],
-    leavesOut: [],
+    leavesOut: leavesOutOf(rows),
     exit: mismatches.length === 0 ? EXIT.ok : EXIT.internal,
   };
 }

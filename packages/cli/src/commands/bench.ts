@@ -122,8 +122,8 @@ function memoryOf(one: Point, real: boolean): number {
 async function measure(signal: AbortSignal, one: Point, real: boolean): Promise<ComplexityRow> {
   if ("file" in one) {
     const { file, ...sketchCase } = one;
-    const { countSketch } = await import("../bench/sketch/count.ts");
-    return await file.run(countSketch(file.sketch, sketchCase), signal);
+    const { measureSketch } = await import("../bench/sketch/measure.ts");
+    return await measureSketch(file, sketchCase, signal);
   }
   const rounds = counting(one);
   let round = rounds.next();
@@ -164,7 +164,7 @@ async function complexity(context: CommandContext, command: Command, flags: Flag
       const row = await measure(context.signal, one, real);
       return delay === undefined ? row : { ...row, latencyMs: delay * row.counted.delays };
     },
-    report: (rows) => reportComplexity(rows, flags.f === undefined ? "n" : "f", title),
+    report: (rows) => reportComplexity(rows, flags.f === undefined ? "n" : "f", title, delay),
   });
 }
 
@@ -189,7 +189,11 @@ export function addBench(group: Command, runner: Runner): void {
     .option("--batch <N>", "operations in the batch, or in each open slot", integerOption(1, batchOperationsMax), 1)
     .option("--payload-bytes <N>", "bytes of each operation", integerOption(0, bundleBytesMax - bundleBytes(1, 0)), 128)
     .option("--crashed <N>", "backups that have crashed", integerOption(0, REPLICAS_MAX), 0)
-    .option("--delay <MS>", "also give the latency if every message takes this long", integerOption(1, 60_000))
+    .option(
+      "--delay <MS>",
+      "also give the latency, and a sketch's rate, if every message takes this long",
+      integerOption(1, 60_000),
+    )
     .option("--real", "also start real processes, and compare what they send with the model")
     .option("--csv <FILE>", "write the counts to FILE, and beside it as .json, as a page (.html) and as plots (.svg)");
   examples(command, [

@@ -39,6 +39,10 @@ export class SketchCluster {
     return Math.max(...this.nodes.map(({ view }) => view));
   }
 
+  leaderOf(view: number): number {
+    return (view + this.sizes.n - 1) % this.sizes.n;
+  }
+
   start(sketch: Sketch): void {
     for (const node of this.nodes) if (!this.crashed.has(node.id)) node.start(sketch);
   }
@@ -63,9 +67,8 @@ export class SketchCluster {
   }
 
   private createNode(id: number): SketchNode {
-    const { n } = this.sizes;
     const node: SketchNode = new SketchNode(id, this.sizes, {
-      leaderOf: (view) => (view + n - 1) % n,
+      leaderOf: (view) => this.leaderOf(view),
       mayLie: (truth) => truth,
       send: (sent) => this.post(sent),
       decide: (slot, value) => this.noteDecision(slot, value),

@@ -18,21 +18,26 @@ import { SKETCH_BYTES } from "./prices.ts";
 import { SHIPPED } from "./shipped.ts";
 
 /** A pipeline fills during the first decisions, so they are not counted. */
-const FIRST_DECISIONS = 2;
-const COUNTED_DECISIONS = 6;
-/** A sketch has stalled after this many rounds without a decision. Each crashed replica adds some. */
-const PATIENCE = { rounds: 100, perCrash: 20 } as const;
+export const FIRST_DECISIONS = 2;
+export const COUNTED_DECISIONS = 6;
 /** The engines' delays include a client's request and its reply. */
 const CLIENT_DELAYS = 2;
 /** Each type of message gets columns in the CSV file. */
 const TYPES_MAX = 64;
+
+/** A sketch has stalled after this many rounds without a decision. Each crashed replica adds some. */
+export const patienceOf = (crashed: number): number => 100 + 20 * crashed;
 
 export interface SketchCase extends Omit<Case, "protocol"> {
   readonly protocol: string;
 }
 
 /** A figure that a sketch does not have is NaN. */
-export type CountedSketch = Omit<CountedCase, "protocol"> & SketchCase & { readonly decides: boolean };
+export interface CountedSketch extends Omit<CountedCase, "protocol">, SketchCase {
+  readonly decides: boolean;
+  /** It is false if no leader crashed in a view change, or if no crashed replica had its turn during a batch's count. */
+  readonly tookPlace: boolean;
+}
 
 class Tally {
   readonly byType = Object.create(null) as Traffic;
@@ -51,6 +56,8 @@ class Meter implements Observer {
   /** The messages of the current round, which count only if the measurement goes on after it. */
   private unsettled: Sent[] = [];
   private quietRounds = 0;
+  /** The view in which the count of decisions began. */
+  private firstView = 1;
   private crash: { readonly proposal: number; round: number; isNoticed: boolean; isOver: boolean } | undefined;
 
   constructor(sketch: Sketch, one: SketchCase) {
@@ -60,11 +67,20 @@ class Meter implements Observer {
     this.cluster.start(sketch);
   }
 
+  get tookPlace(): boolean {
+    const { scenario, crashed, n } = this.one;
+    if (scenario === "view-change") return this.crash !== undefined;
+    const { cluster, firstView } = this;
+    const views = Array.from({ length: Math.min(n, cluster.view - firstView + 1) }, (_, i) => firstView + i);
+    return crashed === 0 || views.some((view) => cluster.crashed.has(cluster.leaderOf(view)));
+  }
+
   /** Counts a stretch of decisions, and returns false if the sketch stalls. */
   *decisions(): Generator<void, boolean> {
     if (!(yield* this.runUntil(() => this.tally.decisions >= FIRST_DECISIONS))) return false;
     const { n, crashed } = this.one;
-    const lastView = this.cluster.view + n;
+    this.firstView = this.cluster.view;
+    const lastView = this.firstView + n;
     this.tally = new Tally();
     // Where the leaders take turns, each crashed replica must get its turn.
     return yield* this.runUntil(() =>
@@ -108,7 +124,7 @@ class Meter implements Observer {
 
   private *runUntil(isDone: () => boolean): Generator<void, boolean> {
     while (!isDone()) {
-      if (++this.quietRounds > PATIENCE.rounds + PATIENCE.perCrash * this.one.crashed) return false;
+      if (++this.quietRounds > patienceOf(this.one.crashed)) return false;
       for (const sent of this.unsettled) this.count(sent);
       this.unsettled = [];
       yield* this.cluster.step();
@@ -129,7 +145,7 @@ class Meter implements Observer {
 }
 
 function closedFormOf(one: SketchCase): Partial<Costs> {
-  const form = SHIPPED.get(one.protocol)?.(quorums(one.n));
+  const form = SHIPPED.get(one.protocol)?.costs(quorums(one.n));
   if (form === undefined || one.scenario !== "batch" || one.crashed > 0) return {};
   const certificates = (form.signaturesChecked - form.messages) * SKETCH_BYTES.signature;
   const batches = (one.n - 1) * batchBytes(batchOf(one));
@@ -146,6 +162,7 @@ export function* countSketch(sketch: Sketch, one: SketchCase): Generator<void, C
   return {
     ...one,
     decides,
+    tookPlace: meter.tookPlace,
     f: quorums(one.n).f,
     counted: {
       ...meanOf(volumeOf(byType)),
