@@ -140,6 +140,29 @@ describe.skipIf(chromium === undefined)("the playground", () => {
     expect(await violationsOf(page)).toEqual([]);
   });
 
+  test.each([375, 1366])("at %i pixels, a fork's page draws both chains and hides idle messages", async (width) => {
+    const sketch = join(directory, "unlocked.ts");
+    const path = join(directory, `unlocked-${width}.html`);
+    writeFileSync(sketch, sourceWith(BUGS.find(([, mistake]) => mistake === "ignores its lock") as Bug));
+    expect(spawnSync(process.execPath, [program, "bench", "forks", sketch, "--html", path]).status).toBe(6);
+    const page = await open("", { viewport: { width, height: 2_000 } }, path);
+    const branches = page.locator("#chains .branches .chain");
+    expect(await branches.count()).toBe(2);
+    expect(await page.locator("#chains .executed").count()).toBe(0);
+
+    await page.getByRole("slider").press("End");
+    const values = await branches.locator("li:first-child .executed b").allInnerTexts();
+    expect(new Set(values).size).toBe(2);
+    for (const value of values) expect(await textOf(page, "#chapter")).toContain(`decides ${value} `);
+    expect(await page.locator(".packet.flying").count()).toBe(0);
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(width);
+    expect(await violationsOf(page)).toEqual([]);
+
+    await page.getByLabel("Show the messages that play no part").check();
+    expect(await page.locator(".packet.flying").count()).toBeGreaterThan(0);
+    expect(await textOf(page, "#sentence")).toContain("The tour ends here.");
+  });
+
   test("the counts equal those of bench complexity", async () => {
     const { rows } = JSON.parse(narses("bench", "complexity", "--engine", "pbft,raft", "--n", "4,7,10", "--json")) as {
       rows: { protocol: string; n: number; counted: { messages: number }; closedForm: { messages: number } }[];

@@ -2,6 +2,7 @@
 import { renderStory, type Scenario } from "@narses/scenarios";
 import { render, type VNode } from "preact";
 import { MENU, partsOf, SETUPS } from "../src/model/setups.ts";
+import { Chains } from "./chains.tsx";
 import { Controls } from "./controls.tsx";
 import { Counter } from "./counter.tsx";
 import { Lies, Verdict } from "./lies.tsx";
@@ -100,6 +101,7 @@ function Page(): VNode {
         </div>
         <Chapter />
         <Controls />
+        <Chains />
         <div class="board">
           <Network key={name} />
           <Replicas />

@@ -5,7 +5,7 @@ import { groupBy } from "../src/model/findings.ts";
 import type { Message } from "../src/model/frame.ts";
 import type { MessageMove } from "../src/model/link.ts";
 import { Button, Card } from "./parts.tsx";
-import { act, frame, name, opened, openMessage } from "./player.ts";
+import { act, frame, inFlight, isSketch, name, opened, openMessage, showsBystanders } from "./player.ts";
 
 /** The stages use placeholders for signatures and payloads, so only the size of a byte array is shown. */
 const withoutBytes = (_: string, value: unknown): unknown =>
@@ -74,28 +74,47 @@ function Broadcast({ copies }: { copies: readonly [Message, ...Message[]] }): VN
   );
 }
 
+/** Showing the routine messages is a move, which ends a tour. Showing those without a part in a fork is none. */
+function Filter(): VNode {
+  const { bystanders, chapter, showsRoutine, halt } = frame.value;
+  if (isSketch.value && chapter !== undefined) {
+    const toggle = (): void => {
+      showsBystanders.value = !showsBystanders.value;
+    };
+    return (
+      <label class="soft">
+        <input type="checkbox" checked={showsBystanders.value} onChange={toggle} />
+        {` Show the messages that play no part (${bystanders.length})`}
+      </label>
+    );
+  }
+  return (
+    <label class="soft">
+      <input
+        type="checkbox"
+        checked={showsRoutine}
+        disabled={halt !== undefined}
+        onChange={() => act({ type: "routine" })}
+      />{" "}
+      Show routine messages and repeats
+    </label>
+  );
+}
+
 export function Messages(): VNode {
-  const { inFlight, landed, showsRoutine, halt } = frame.value;
-  const messages = [...landed, ...inFlight];
+  const messages = [...frame.value.landed, ...inFlight.value];
   const broadcasts = groupBy(messages, ({ from, label, fate }) => `${from} ${label} ${fate}`);
   const chosen = messages.find(({ id }) => id === opened.value);
   return (
-    <Card id="messages" title={`Messages (${inFlight.length} in flight)`}>
+    <Card id="messages" title={`Messages (${inFlight.value.length} in flight)`}>
       <p class="soft">Choose a receiver to open its copy.</p>
+      {isSketch.value && <Filter />}
       <ol class="queue">
         {broadcasts.map((copies) => (
           <Broadcast key={copies[0].id} copies={copies} />
         ))}
       </ol>
-      <label class="soft">
-        <input
-          type="checkbox"
-          checked={showsRoutine}
-          disabled={halt !== undefined}
-          onChange={() => act({ type: "routine" })}
-        />{" "}
-        Show routine messages and repeats
-      </label>
+      {!isSketch.value && <Filter />}
       {chosen !== undefined && <Opened key={chosen.id} message={chosen} />}
     </Card>
   );

@@ -3,7 +3,7 @@ import { CLIENT } from "@narses/scenarios/internal";
 import type { VNode } from "preact";
 import type { Fork, Message, Replica } from "../src/model/frame.ts";
 import { toneOf } from "./parts.tsx";
-import { frame, isSketch, name, openMessage, run } from "./player.ts";
+import { frame, inFlight, isSketch, name, openMessage, run } from "./player.ts";
 
 interface Point {
   readonly x: number;
@@ -62,7 +62,7 @@ function Trail({ message }: { message: Message }): VNode {
 function progressOf(message: Message): number {
   if (message.fate === "arrived") return 1;
   if (message.fate === "lost") return 0.6;
-  const queue = frame.value.inFlight.filter(({ from, to }) => from === message.from && to === message.to);
+  const queue = inFlight.value.filter(({ from, to }) => from === message.from && to === message.to);
   const { length } = pathOf(message);
   const tail = NODE_RADIUS + 8;
   const head = Math.max(tail, 0.31 * length);
@@ -124,9 +124,9 @@ const LEGENDS = {
 } as const;
 
 export function Network(): VNode {
-  const { replicas, inFlight, landed, fork } = frame.value;
+  const { replicas, landed, fork } = frame.value;
   // A packet glides only if its element keeps its place in the document.
-  const packets = [...inFlight, ...landed].sort((a, b) => a.id - b.id);
+  const packets = [...inFlight.value, ...landed].sort((a, b) => a.id - b.id);
   return (
     <section class="card network" aria-label="Network">
       <svg viewBox="-220 -175 440 378" role="img" aria-label="The replicas and the messages between them">

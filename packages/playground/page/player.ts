@@ -1,6 +1,6 @@
 /** Holds the run that the page shows, plays it, and keeps the address up to date. */
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import type { Frame } from "../src/model/frame.ts";
+import type { Frame, Message } from "../src/model/frame.ts";
 import { LinkError, type Move, NEXT, readLink, writeLink } from "../src/model/link.ts";
 import { replay, Run } from "../src/model/run.ts";
 import { FIRST_SETUP } from "../src/model/setups.ts";
@@ -15,6 +15,12 @@ export const position: Signal<{ readonly run: Run; readonly step: number }> = si
 export const run: ReadonlySignal<Run> = computed(() => position.value.run);
 export const frame: ReadonlySignal<Frame> = computed(() => run.value.frames[position.value.step] ?? run.value.last);
 export const isSketch: ReadonlySignal<boolean> = computed(() => run.value.cluster.protocol === "sketch");
+export const showsBystanders: Signal<boolean> = signal(false);
+/** The messages in flight that the page shows. */
+export const inFlight: ReadonlySignal<readonly Message[]> = computed(() => [
+  ...frame.value.inFlight,
+  ...(showsBystanders.value ? frame.value.bystanders : []),
+]);
 export const isPlaying: Signal<boolean> = signal(false);
 export const speed: Signal<number> = signal(1);
 /** The id of the message that the reader has opened. */

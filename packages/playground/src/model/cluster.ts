@@ -2,7 +2,7 @@
 import { type EngineStatus, TICK_MS } from "@narses/core";
 import type { Scenario } from "@narses/scenarios";
 import { CLIENT, type Flight, type Request, type Stage } from "@narses/scenarios/internal";
-import type { Content, LogEntry, Wait } from "./frame.ts";
+import type { Chains, Content, LogEntry, Side, Wait } from "./frame.ts";
 
 export class Faults {
   readonly ids: readonly number[];
@@ -46,6 +46,8 @@ export interface Cluster<M = unknown> {
   causeOfView?(id: number, status: EngineStatus): string | undefined;
   /** Returns the replicas that stand behind what `id` has executed in a slot. */
   quorum(id: number, slot: number): readonly number[];
+  /** Returns the histories that part in this slot. */
+  chains?(slot: number, sides: readonly Side[]): Chains;
 }
 
 export interface Opening {

@@ -26,12 +26,13 @@ export function conflictsIn(proposals: Iterable<SentProposal>): readonly Conflic
   });
 }
 
-/** Returns the first fork. What a liar executes does not count. */
+/** Returns the fork in the lowest slot. What a liar executes does not count. */
 export function forkIn(cluster: Cluster, replicas: readonly Replica[]): Fork | undefined {
   const executed = replicas
     .filter(({ lies }) => !lies)
     .flatMap(({ id, log }) => log.map((entry) => ({ id, ...entry })))
-    .filter(({ state }) => state === "executed");
+    .filter(({ state }) => state === "executed")
+    .sort((a, b) => a.slot - b.slot);
   for (const entries of groupBy(executed, ({ slot }) => slot)) {
     const byValue = groupBy(entries, ({ value }) => value);
     if (byValue.length === 1) continue;
@@ -42,7 +43,7 @@ export function forkIn(cluster: Cluster, replicas: readonly Replica[]): Fork | u
       quorum: cluster.quorum(same[0].id, slot),
     }));
     const overlap = cluster.faults.ids.filter((id) => sides.every(({ quorum }) => quorum.includes(id)));
-    return { slot, sides, overlap };
+    return { slot, sides, overlap, chains: cluster.chains?.(slot, sides) };
   }
   return undefined;
 }

@@ -36,6 +36,8 @@ export interface Content {
    * leaves out pre-votes.
    */
   readonly shown?: "on request" | "outside tours" | "every time";
+  /** Whether the tour reaches its end without this message. The tour then keeps it out of sight. */
+  readonly playsNoPart?: boolean;
 }
 
 export interface Message extends Content {
@@ -91,16 +93,35 @@ export interface Conflict {
   readonly sides: readonly Side[];
 }
 
+/** A value in one of the chains of a fork. */
+export interface ChainBlock {
+  readonly value: string;
+  /** It is undefined for a block that is only proposed. */
+  readonly slot: number | undefined;
+  /** The first message that carried the value's batch, if any did. */
+  readonly proposal: { readonly view: number; readonly from: number } | undefined;
+}
+
+/** The two histories of a fork. Each branch belongs to one replica, which can be the same for both. */
+export interface Chains {
+  readonly trunk: readonly ChainBlock[];
+  readonly branches: readonly { readonly replica: number; readonly blocks: readonly ChainBlock[] }[];
+}
+
 /** A slot in which honest replicas have executed different values. */
 export interface Fork {
   readonly slot: number;
   readonly sides: readonly (Side & { readonly quorum: readonly number[] })[];
   readonly overlap: readonly number[];
+  /** Only the fork of a sketch has them. */
+  readonly chains: Chains | undefined;
 }
 
 export interface Scene {
   readonly replicas: readonly Replica[];
   readonly inFlight: readonly Message[];
+  /** The further messages in flight, which play no part in the tour. */
+  readonly bystanders: readonly Message[];
 }
 
 export interface Frame extends Scene {

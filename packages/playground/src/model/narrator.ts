@@ -47,7 +47,7 @@ export class Narrator {
 
   /** Describes what changed. Replicas that did the same share a sentence. */
   outcome(before: Scene, after: Scene): string {
-    const known = new Set(before.inFlight.map(({ id }) => id));
+    const known = new Set([...before.inFlight, ...before.bystanders].map(({ id }) => id));
     const fresh = after.inFlight.filter(({ id }) => !known.has(id));
     const deeds = [CLIENT, ...after.replicas.keys()].flatMap((id) => {
       const outgoing = fresh.filter(({ from }) => from === id);

@@ -51,6 +51,7 @@ export class Recorder {
   /** Routine messages, repeats and messages to a crashed replica travel unseen, unless the reader asks for them. */
   isShown(flight: Flight<unknown>): boolean {
     const message = this.messageOf(flight);
+    if (this.isBystander(message)) return false;
     if (this.showsRoutine || message.from === CLIENT || this.delayed.has(message.id)) return true;
     const { to, shown } = message;
     if (shown === "on request" || (shown === "outside tours" && this.chapter !== undefined)) return false;
@@ -140,17 +141,22 @@ export class Recorder {
     return `The client has ${replies} of ${weak} matching replies${replies === weak ? ", so it accepts the result" : ""}.`;
   }
 
+  private isBystander({ playsNoPart }: Message): boolean {
+    return playsNoPart === true && this.chapter !== undefined;
+  }
+
   private outcomeOf(scene: Scene): string {
     return this.narrator.outcome(this.frames.at(-1) ?? scene, scene);
   }
 
   private scene(): Scene {
-    const inFlight = this.cluster.stage
-      .pending()
+    const pending = this.cluster.stage.pending();
+    const inFlight = pending
       .filter((flight) => this.isShown(flight))
       .map((flight) => this.messageOf(flight))
       .map((message): Message => (this.delayed.has(message.id) ? { ...message, fate: "delayed" } : message));
-    return { inFlight, replicas: this.cluster.faults.ids.map((id) => this.replica(id)) };
+    const bystanders = pending.map((flight) => this.messageOf(flight)).filter((message) => this.isBystander(message));
+    return { inFlight, bystanders, replicas: this.cluster.faults.ids.map((id) => this.replica(id)) };
   }
 
   private replica(id: number): Replica {

@@ -1,6 +1,7 @@
 /** Presents the fork of a sketch as a tour. */
 import type { Sketch, SketchMessage } from "@narses/core/internal";
 import { type Flight, SketchStage, type Trace } from "@narses/scenarios/internal";
+import { chainsOf } from "./chains.ts";
 import { type Cluster, Faults, type Setup } from "./cluster.ts";
 import type { Content } from "./frame.ts";
 
@@ -24,8 +25,12 @@ function read({ message }: Flight<SketchMessage>): Content {
   };
 }
 
-function sketchCluster(stage: SketchStage): Cluster<SketchMessage> {
+function sketchCluster(stage: SketchStage, { steps }: Trace): Cluster<SketchMessage> {
   const { twins } = stage;
+  // The search has cut every step that the fork can do without. A liar's copy of a message is never pending.
+  const playsNoPart = (flight: Flight<SketchMessage>): boolean =>
+    stage.pending().includes(flight) &&
+    !steps.some((step) => step.copier === undefined && stage.flightOf(step) === flight);
   const faults = new Faults(twins.nodes.length);
   for (const id of faults.ids) if (!twins.isHonest(id)) faults.liars.add(id);
   return {
@@ -37,12 +42,13 @@ function sketchCluster(stage: SketchStage): Cluster<SketchMessage> {
       stage.arrives = (flight) => faults.connects(flight);
     },
     submit: () => undefined,
-    read,
+    read: (flight) => ({ ...read(flight), playsNoPart: playsNoPart(flight) }),
     viewOf: (_, { view }) => view,
     log: (id) => twins.nodes[id]?.log.map((entry) => ({ ...entry, state: "executed" })) ?? [],
     waits: ({ waitingFor }) => waitingFor.map((text) => ({ text })),
     timerOf: (id) => (twins.nodes[id]?.timers.size === 0 ? undefined : "A timer is set"),
     quorum: () => [],
+    chains: (slot, sides) => chainsOf(stage, slot, sides),
   };
 }
 
@@ -55,11 +61,12 @@ export function forkTour({ name, sketch, trace }: SketchFork): Setup {
     sites: [...names, ...names.map((each) => `${each}′`)],
     question: () =>
       "Each liar runs twice under one name, as r0 and r0′ do, and may also send a copy of any message as its own. " +
-      "The messages that stay in flight are late. How do the honest replicas come to disagree?",
+      "The tour shows only the messages that lead to the fork, and all others are late. " +
+      "How do the honest replicas come to disagree?",
     open() {
       const stage = new SketchStage(sketch, trace);
       return {
-        cluster: sketchCluster(stage),
+        cluster: sketchCluster(stage, trace),
         script(chapter) {
           for (const step of trace.steps) stage.play(step);
           chapter(`Answer: ${stage.twins.fork ?? "the sketch behaves differently here than in the search"}.`);

@@ -24,6 +24,8 @@ export interface Trace extends Cast {
 export class SketchStage implements Stage<SketchMessage> {
   readonly sizes: Quorums;
   readonly twins: Twins;
+  /** Every message that has been sent, with the nodes that have sent or received it. The first of them is its author. */
+  readonly holders: Map<SketchMessage, Set<number>> = new Map();
   nowMs = 0;
   arrives: (flight: Flight<SketchMessage>) => boolean = () => true;
   watch: (event: StageEvent<SketchMessage>) => void = () => undefined;
@@ -37,10 +39,16 @@ export class SketchStage implements Stage<SketchMessage> {
     this.twins.start(sketch);
   }
 
+  /** Returns the message that a step delivers or copies, once it has been sent. */
+  flightOf({ from, to, name }: SketchStep): Flight<SketchMessage> | undefined {
+    return this.flights.get(`${from} ${to} ${name}`);
+  }
+
   /** Takes a step and returns true, unless its message or timer does not exist. */
-  play({ from, to, name, copier }: SketchStep): boolean {
+  play(step: SketchStep): boolean {
+    const { from, to, name, copier } = step;
     if (from === undefined) return this.fireTimer(to, name);
-    const flight = this.flights.get(`${from} ${to} ${name}`);
+    const flight = this.flightOf(step);
     // A copy for the liar itself comes from its twin, so that the page can draw its path.
     const sender = copier === to ? to + this.sizes.n : copier;
     if (flight !== undefined) this.arrive(sender === undefined ? flight : { ...flight, from: sender });
@@ -68,7 +76,9 @@ export class SketchStage implements Stage<SketchMessage> {
   arrive(flight: Flight<SketchMessage>): void {
     this.watch({ type: "message", flight });
     this.drop(flight);
-    if (!this.isLost(flight)) this.twins.nodes[flight.to]?.receive(flight.from, flight.message);
+    if (this.isLost(flight)) return;
+    this.holders.get(flight.message)?.add(flight.to);
+    this.twins.nodes[flight.to]?.receive(flight.from, flight.message);
   }
 
   drop(flight: Flight<SketchMessage>): void {
@@ -113,6 +123,7 @@ export class SketchStage implements Stage<SketchMessage> {
 
   private post(sent: Sent): void {
     const { from, message, name } = sent;
+    if (!this.holders.has(message)) this.holders.set(message, new Set([from]));
     for (const { index: to } of this.twins.nodes.filter((node) => node.isReceiverOf(sent))) {
       const flight = { from, to, message };
       this.flights.set(`${from} ${to} ${name}`, flight);
