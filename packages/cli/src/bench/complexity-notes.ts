@@ -1,7 +1,13 @@
 /** Says in a report of `bench complexity` whether each scenario took place, and what the counts leave out. */
 import { isEngine, nameOf, type Case } from "@narses/complexity/internal";
 import { plural } from "../table.ts";
-import type { ComplexityRow } from "./complexity-report.ts";
+
+interface Row extends Omit<Case, "protocol"> {
+  readonly protocol: string;
+  /** Only a sketch has these two fields. */
+  readonly decides?: boolean;
+  readonly tookPlace?: boolean;
+}
 
 const LEFT_OUT_OF_SCENARIO: Readonly<Record<Case["scenario"], string>> = {
   batch:
@@ -13,7 +19,7 @@ const LEFT_OUT_OF_SCENARIO: Readonly<Record<Case["scenario"], string>> = {
 };
 
 /** Says what `requireTookPlace` has checked for each engine. */
-function confirmationOf({ scenario, crashed, open }: ComplexityRow): string {
+function confirmationOf({ scenario, crashed, open }: Row): string {
   const outcome = {
     batch: "decided the batch",
     "view-change": `lost its primary with ${plural(open, "slot")} open, and went on under a new one`,
@@ -23,7 +29,7 @@ function confirmationOf({ scenario, crashed, open }: ComplexityRow): string {
   return `The scenario took place: each engine ${outcome}${down}.`;
 }
 
-function sketchNoteOf(row: ComplexityRow): string[] {
+function sketchNoteOf(row: Row): string[] {
   const { decides, tookPlace, scenario, slots } = row;
   if (scenario === "view-change" && tookPlace === false)
     return [`WARNING: ${nameOf(row)} stalls before its proposal ${Math.max(1, slots)}, so no leader crashed.`];
@@ -31,12 +37,12 @@ function sketchNoteOf(row: ComplexityRow): string[] {
   return tookPlace === false ? [`${nameOf(row)} gave no crashed replica a turn as leader during the count.`] : [];
 }
 
-export function scenarioNotes(rows: readonly ComplexityRow[]): string[] {
+export function scenarioNotes(rows: readonly Row[]): string[] {
   const engine = rows.find(({ protocol }) => isEngine(protocol));
   return [...(engine === undefined ? [] : [confirmationOf(engine)]), ...rows.flatMap(sketchNoteOf)];
 }
 
-export function leavesOutOf(rows: readonly [ComplexityRow, ...ComplexityRow[]]): string[] {
+export function leavesOutOf(rows: readonly [Row, ...Row[]]): string[] {
   const [{ scenario }] = rows;
   const hasEngines = rows.some(({ protocol }) => isEngine(protocol));
   const hasSketches = rows.some(({ protocol }) => !isEngine(protocol));
