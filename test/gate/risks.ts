@@ -368,6 +368,11 @@ const USERS: readonly Risk[] = [
     when: [...packages("complexity"), ...src("cli", "bench/ commands/bench")],
     run: [...testsOf("cli", "bench-load bench-processes"), "bench/test/smoke", "test/docs/readme"],
   },
+  {
+    name: "A benchmark reports a fault that never took place.",
+    when: src("simulator", "costs/"),
+    run: testsOf("simulator", "effect"),
+  },
   { name: "The published figures cannot be measured again.", when: ["bench/src/"], run: ["bench"] },
   {
     name: "The playground or a sketch teaches false rules.",
