@@ -203,7 +203,8 @@ export const settingsPage = (): string =>
     ),
     "Set the environment variable `NARSES_PROFILE` to the name of a profile to make `init`, `dev` and `createCluster`\n" +
       "use that profile. The variable never changes an existing cluster. The ledger and the services add their own settings\n" +
-      "and their newest rules to any profile.",
+      "to any profile. A new service gets its newest rules, and a new ledger gets\n" +
+      "[the rules that its options choose](../applications/ledger-administration.md#upgrade-the-rules).",
     ...settingSections().flatMap(({ title, intro, bounds }) => [
       `## ${title}`,
       intro,

@@ -43,7 +43,8 @@ function* stated(step: Step): Generator<string> {
   const release = releaseNeededBy(next);
   if (isAfter(release, releaseNeededBy(current))) {
     yield `clients, mirrors, gateways and commands older than release ${release} stop working. ` +
-      "Replicas of release 0.6 refuse their operations. An old web page behind a newer gateway gets an error " +
+      "Replicas of release 0.6 and later refuse their operations. " +
+      "An old web page behind a newer gateway gets an error " +
       "although its operation executes, so upgrade and reload such pages first";
     if (!turnsOn(step, "admitsByParty"))
       yield `no replica can go back to a release before ${release}, even if a later plan switches the parameters off`;

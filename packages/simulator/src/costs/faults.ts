@@ -153,7 +153,7 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
     begin: starveOneClient,
   },
   "packing-primary": {
-    title: "The primary uses up each block's budget, and serves no claims",
+    title: "The primary uses up each block's budget, and serves no priority requests",
     strikes: "primary",
     needs: "term",
     only: BYZANTINE,
