@@ -251,6 +251,9 @@ importers:
       '@narses/etcd':
         specifier: workspace:*
         version: link:../apps/etcd
+      '@narses/execution':
+        specifier: workspace:*
+        version: link:../packages/execution
       '@narses/host':
         specifier: workspace:*
         version: link:../packages/host
@@ -293,6 +296,9 @@ importers:
       narses:
         specifier: workspace:*
         version: link:..
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
     devDependencies:
       esbuild:
         specifier: 0.28.2

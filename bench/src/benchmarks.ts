@@ -93,7 +93,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
     title: "Ratios to an earlier release, or else to etcd",
     run: onProgram((options) => measureParts(options.only ?? RATIO_PARTS, { ...options, onlyRatios: true })),
   },
-  { name: "replay", title: "The same slots on one replica of each variant, in lock-step", run: replay },
+  { name: "replay", title: "The same slots on one executor of each variant, in lock-step", run: replay },
   ...WHOLE,
   { name: "peers", title: "Narses beside etcd and CometBFT", run: onProgram(sideBySide) },
   {

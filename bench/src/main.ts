@@ -9,8 +9,8 @@ import { writePages } from "./figures/pages.ts";
 import { PARTS, RATIO_PARTS } from "./figures/parts.ts";
 import { readOrders } from "./load/standing-orders.ts";
 import { scriptOf } from "./load/variant.ts";
+import { CASES } from "./replay/cases.ts";
 import { KEY_LOADS } from "./replay/keys.ts";
-import { REPLAYS } from "./replay/replay.ts";
 import { SUBJECTS } from "./worst/worst-requests.ts";
 
 const program = new Command("bench")
@@ -55,7 +55,7 @@ const CHOICES: Readonly<Record<string, readonly string[]>> = {
   figures: Object.keys(PARTS),
   keys: Object.keys(KEY_LOADS),
   ratios: RATIO_PARTS,
-  replay: Object.keys(REPLAYS),
+  replay: Object.keys(CASES),
   worst: SUBJECTS.map(({ name }) => name),
 };
 
@@ -73,7 +73,7 @@ for (const benchmark of BENCHMARKS) {
       "a CSV file with one month of standing orders (default: synthetic orders)",
       ordersFile,
     );
-  if (["figures", "keys", "ratios", "replay", "state"].includes(benchmark.name))
+  if (["figures", "keys", "ledger", "ratios", "replay", "state"].includes(benchmark.name))
     command.option("--baseline <directory>", "a checkout of the release to compare with", checkout);
   if (benchmark.name === "figures")
     command.option("--runs <count>", "the whole runs of each part (default: 5, or 1 if shortened)", positive);
@@ -81,10 +81,7 @@ for (const benchmark of BENCHMARKS) {
   if (benchmark.name === "ratios") command.alias("targets");
   if (benchmark.name === "figures") command.alias("reference");
   if (benchmark.name === "replay")
-    command
-      .option("--variant <settings...>", "further variants, each like stateBits=20,cacheMib=256,checkout=DIR")
-      .option("--operations <count>", "the operations of each load, of which the last third is measured", positive)
-      .option("--cache-mib <size>", "the cache of all variants (default: each release's own)", positive);
+    command.option("--variant <settings...>", "further variants, each like stateBits=20,cacheMib=256,checkout=DIR");
   if (benchmark.name === "sizes")
     command.option("--n <sizes>", "the numbers of replicas (default: 4,7,16,31,64)", clusterSizes);
 }

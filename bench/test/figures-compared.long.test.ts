@@ -11,6 +11,8 @@ measureFigures(RATIO_PARTS, [
   "peers: Narses Raft, one at a time, CPU µs per operation",
   "etcd: Raft get CPU",
   "etcd: PBFT put CPU",
+  "replay: app, CPU",
+  "ledger: CPU of a payment",
   "state: Restart of a gateway and its mirror",
 ]);
 

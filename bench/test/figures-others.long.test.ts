@@ -5,7 +5,7 @@ import { measureFigures, SERVICE_PARTS, stored } from "./tiny-runs.ts";
 
 measureFigures(
   Object.keys(PARTS).filter((name) => ![...RATIO_PARTS, ...SERVICE_PARTS].includes(name)),
-  ["ledger: CPU of a payment", "sizes: linear, n = 4, pause", "worst: longest wait"],
+  ["sizes: linear, n = 4, pause", "worst: longest wait"],
 );
 
 test("worst gets a refusal for a range over many large values", () => {

@@ -33,7 +33,7 @@ test("keys compares many keys and aimed keys with the baseline", async () => {
 }, 600_000);
 
 test.each([
-  ["pageLgo=false", /there is no parameter pageLgo \[USAGE\]\n$/],
+  ["pageLgo=false", /^error: --variant names pageLgo, but there is no such parameter\n$/m],
   ["cacheMib=abc", /^error: --variant needs a whole number for cacheMib, but got "abc"\n$/],
 ])("the wrong variant %s is explained without a stack trace", async (variant, message) => {
   await expect(bench("replay", "--tiny", "--variant", variant)).rejects.toThrow(message);

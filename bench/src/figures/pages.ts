@@ -54,14 +54,22 @@ function describeSource({ runs, version, commit, processor }: Part, usual: Envir
   return `Each figure is the median of ${runs} runs of ${code}, with their range.`;
 }
 
+/** The README shows a minimal application and a real one. It leaves the notes and the commits to the manual. */
+function headlineOf({ length, parts }: Figures): readonly string[] {
+  const tables = [parts["peers"], parts["ledger"]].flatMap((part) =>
+    part === "failed" ? [] : (part?.tables[0] ?? []),
+  );
+  return [...WARNINGS[length], ...tables.map(({ title, columns, rows }) => markdownTable({ title, columns, rows }))];
+}
+
 function paragraphsOf(name: string, figures: Figures): readonly string[] {
   const { environment, length, parts } = figures;
   if (name === "run") return [...WARNINGS[length], describeRun(environment)];
-  const part = parts[name === "headline" ? "peers" : name];
+  if (name === "headline") return headlineOf(figures);
+  const part = parts[name];
   if (part === undefined) return ["The run did not include this benchmark."];
   if (part === "failed") return ["This benchmark failed in the run, so it has no figures."];
   const tables = part.tables.map(markdownTable);
-  if (name === "headline") return [...WARNINGS[length], ...tables.slice(0, 1), describeSource(part, environment)];
   return [
     ...part.plots.map(({ id, title }) => `![${title}](../images/${id}.svg)`),
     ...tables,

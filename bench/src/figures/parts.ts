@@ -5,11 +5,10 @@ import { distance } from "../load/distance.ts";
 import { etcdService } from "../load/etcd-service.ts";
 import { ledger } from "../load/ledger.ts";
 import { mirrors } from "../load/mirrors.ts";
-import { RATIOS, ratiosOfValues } from "../load/ratios.ts";
+import { RATIOS } from "../load/ratios.ts";
 import type { BenchOptions } from "../load/shapes.ts";
 import { sideBySide } from "../load/side-by-side.ts";
 import { startup } from "../load/startup.ts";
-import { BASELINE, THIS } from "../load/variant.ts";
 import { zooKeeperService } from "../load/zookeeper-service.ts";
 import { byLength, isInterrupted, joinOutcomes, runPart } from "../presets.ts";
 import { growth } from "../replay/growth.ts";
@@ -18,27 +17,25 @@ import { state } from "../replay/state.ts";
 import { worstRequests } from "../worst/worst-requests.ts";
 import { combineRuns } from "./runs.ts";
 
-/** Both releases get the default cache of release 0.3. */
-const SAME_CACHE_MIB = 64;
-
-async function payments(options: BenchOptions): Promise<Outcome> {
-  if (options.baseline === undefined) return {};
-  const { metrics = {} } = await replay({ ...options, only: ["payments"], cacheMib: SAME_CACHE_MIB }, options.progress);
-  const cpuOf = (variant: string): number => metrics[`${variant}, payments, CPU`]?.value ?? NaN;
-  return { sections: [ratiosOfValues([["CPU of a payment at 500,000, same cache", cpuOf(THIS), cpuOf(BASELINE)]])] };
-}
-
 async function outcomeOf(name: string, line: string): Promise<Outcome> {
   const report = await runPart({ name, line });
   if (report === undefined) throw new RangeError(`\`narses bench ${line}\` finished no row`);
   return { summary: report.summary, metrics: report.metrics };
 }
 
-function sizes(options: BenchOptions): Promise<Outcome> {
+/** These clusters order too few batches for the JIT compiler, so their rates, latencies and CPU times are left out. */
+const COLD_COLUMN = /operations\/s|latency|percentile|CPU/;
+
+async function sizes(options: BenchOptions): Promise<Outcome> {
   const rounds = options.tiny ? "--warm-up 0 --rounds 1" : "--warm-up 5 --rounds 3";
   const replicas = byLength(options, "4", "4,7", "4,16");
   const line = `latency ${rounds} --seconds 1 --engine pbft,linear --replicas ${replicas} --kill-primary --timeout 120`;
-  return outcomeOf("sizes", line);
+  const { summary = [], ...rest } = await outcomeOf("sizes", line);
+  const tables = summary.map((table) => {
+    const isKept = (_: unknown, column: number): boolean => !COLD_COLUMN.test(table.columns[column] ?? "");
+    return { ...table, columns: table.columns.filter(isKept), rows: table.rows.map((row) => row.filter(isKept)) };
+  });
+  return { ...rest, summary: tables };
 }
 
 /** Leaves out the table that explains the faults, because the reference has it. */
@@ -65,7 +62,7 @@ async function worst({ tiny, progress }: BenchOptions): Promise<Outcome> {
 export const PARTS: Readonly<Record<string, (options: BenchOptions) => Promise<Outcome>>> = {
   peers: sideBySide,
   etcd: etcdService,
-  payments,
+  replay: (options) => replay({ ...options, only: undefined }, options.progress),
   state,
   growth: (options) => growth(options, options.progress),
   ledger,
@@ -80,7 +77,7 @@ export const PARTS: Readonly<Record<string, (options: BenchOptions) => Promise<O
 };
 
 /** The parts that compare this checkout with a baseline. */
-export const RATIO_PARTS: readonly string[] = ["peers", "etcd", "payments", "state"];
+export const RATIO_PARTS: readonly string[] = ["peers", "etcd", "replay", "ledger", "state"];
 
 /** This part runs in simulated time, so all its runs would be the same. */
 const SIMULATED_PART = "faults";

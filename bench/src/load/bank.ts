@@ -1,13 +1,12 @@
-/** Runs the ledger as shipped, with four replicas. Each replica and each command is a separate process. */
-import { execFile, spawn, type ChildProcess } from "node:child_process";
+/** Runs a strict ledger as shipped, with four replicas. Each replica and each command is a separate process. */
+import { execFile, execFileSync, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "@narses/cli";
-import { scriptOf } from "./variant.ts";
+import { scriptOf, type Variant } from "./variant.ts";
 
-const LEDGER = scriptOf("ledger");
 const N = 4;
 const OUTPUT_BYTES_MAX = 64 << 20;
 
@@ -23,15 +22,23 @@ export interface BankSample {
 export class Bank {
   readonly directory: string = mkdtempSync(join(tmpdir(), "narses-bench-bank-"));
   readonly #replicas: ChildProcess[] = [];
+  readonly #program: string;
   #adminPort = 0;
   readonly #env: NodeJS.ProcessEnv = { ...process.env, NARSES_DIR: join(this.directory, "bank") };
 
-  static async open(): Promise<Bank> {
-    const bank = new Bank();
+  private constructor(variant: Variant) {
+    this.#program = scriptOf("ledger", variant);
+  }
+
+  /** Founds the ledger with rules 6, or with its default rules if the variant's release has no such choice. */
+  static async open(variant: Variant = {}): Promise<Bank> {
+    const bank = new Bank(variant);
     try {
       const port = await freePorts(2 * N);
       bank.#adminPort = port + N;
-      await bank.run("init", join(bank.directory, "bank"), "--base-port", String(port), "--asset", "CZK:2");
+      const help = execFileSync(process.execPath, [bank.#program, "init", "--help"], { encoding: "utf8" });
+      const rules = ["--strict", ...(help.includes("--rules ") ? ["--rules", "6"] : [])];
+      await bank.run("init", join(bank.directory, "bank"), "--base-port", String(port), "--asset", "CZK:2", ...rules);
       await Promise.all(Array.from({ length: N }, (_, id) => bank.#start(id)));
       return bank;
     } catch (error) {
@@ -48,7 +55,7 @@ export class Bank {
     return new Promise((resolve, reject) => {
       execFile(
         process.execPath,
-        [LEDGER, ...args, "--json"],
+        [this.#program, ...args, "--json"],
         { env: this.#env, maxBuffer: OUTPUT_BYTES_MAX },
         (error, stdout, stderr) => {
           if (error === null) resolve(JSON.parse(stdout));
@@ -89,7 +96,7 @@ export class Bank {
   /** Starts a replica. Resolves when the replica is listening. */
   #start(id: number): Promise<void> {
     const args = [
-      LEDGER,
+      this.#program,
       "start",
       "--home",
       join(this.directory, "bank", `replica-${id}`),

@@ -5,19 +5,20 @@
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { build, type Plugin } from "esbuild";
+import { build, type BuildOptions, type Plugin } from "esbuild";
+import { ROOT } from "./variant.ts";
 
 const HERE = fileURLToPath(new URL("./", import.meta.url));
 const OUT = fileURLToPath(new URL("../../dist/bundle", import.meta.url));
-const STORAGE = new URL("../../../packages/storage/package.json", import.meta.url);
 
 /** Lets bundled code find its native modules relative to its original location. */
-const inPlace: Plugin = {
+const inPlace = (checkout: string): Plugin => ({
   name: "in-place",
   setup(bundler) {
-    bundler.onResolve({ filter: /^classic-level$/ }, () => ({ path: createRequire(STORAGE).resolve("classic-level") }));
+    const storage = createRequire(join(checkout, "packages/storage/package.json"));
+    bundler.onResolve({ filter: /^classic-level$/ }, () => ({ path: storage.resolve("classic-level") }));
     bundler.onLoad({ filter: /[\\/]classic-level[\\/]binding\.js$/ }, ({ path }) => ({
       contents: readFileSync(path, "utf8").replaceAll("__dirname", JSON.stringify(dirname(path))),
       loader: "js",
@@ -27,7 +28,38 @@ const inPlace: Plugin = {
       loader: "ts",
     }));
   },
-};
+});
+
+/** Makes the files of this benchmark import the packages of a checkout, whose own benchmark may depend on fewer. */
+const packagesOf = (checkout: string): Plugin => ({
+  name: "packages-of",
+  setup(bundler) {
+    bundler.onResolve({ filter: /^(@narses\/|zod$)/ }, ({ path, importer, kind }) => {
+      if (!importer.startsWith(join(ROOT, "bench"))) return undefined;
+      const dependent = /^(@narses\/execution|zod)$/.test(path) ? "packages/runtime" : "bench";
+      return bundler.resolve(path, { kind, resolveDir: join(checkout, dependent) });
+    });
+  },
+});
+
+const FOR_NODE = {
+  conditions: ["@narses/source"],
+  bundle: true,
+  format: "esm",
+  platform: "node",
+  target: "node20",
+  legalComments: "none",
+  logLevel: "silent",
+  banner: {
+    js: 'import { createRequire as requireFrom } from "node:module"; const require = requireFrom(import.meta.url);',
+  },
+} satisfies BuildOptions;
+
+/** Bundles one program of this benchmark with the packages of a checkout. */
+export async function bundleWith(checkout: string, entry: URL, outfile: string): Promise<void> {
+  const plugins = [inPlace(checkout), packagesOf(checkout)];
+  await build({ ...FOR_NODE, entryPoints: [fileURLToPath(entry)], outfile, plugins });
+}
 
 /**
  * Bundles the named programs of this directory.
@@ -36,25 +68,16 @@ const inPlace: Plugin = {
 export async function bundle(names: readonly string[]): Promise<void> {
   for (const name of names) {
     await build({
+      ...FOR_NODE,
       entryPoints: [`${HERE}${name}.ts`],
       outdir: OUT,
       outExtension: { ".js": ".mjs" },
-      conditions: ["@narses/source"],
-      bundle: true,
-      format: "esm",
-      platform: "node",
-      target: "node20",
-      plugins: [inPlace],
-      legalComments: "none",
-      logLevel: "silent",
+      plugins: [inPlace(ROOT)],
       // Names are kept for profiles and stack traces. Minifying the rest makes loading a third faster. Dynamic imports
       // stay in separate files.
       minifyWhitespace: true,
       minifySyntax: true,
       splitting: true,
-      banner: {
-        js: 'import { createRequire as requireFrom } from "node:module"; const require = requireFrom(import.meta.url);',
-      },
     });
   }
 }

@@ -26,15 +26,16 @@ export async function distance(seconds: number): Promise<Outcome> {
       const p50 = report?.metrics[`${key}, latency`];
       if (p50 === undefined) continue;
       metrics[`${name}, ${delayMs} ms apart, p50`] = p50;
+      // These clusters are not warm, so their own latency says nothing. Only what the delay adds is reported.
       const addedMs = p50.value - (metrics[`${name}, 0 ms apart, p50`]?.value ?? NaN);
-      rows.push([name, delayMs, p50.value, addedMs / (2 * delayMs), least / 2]);
+      if (delayMs > 0) rows.push([name, delayMs, addedMs / (2 * delayMs), least / 2]);
     }
   }
   const table = {
     title: "One operation at a time, replicas and client apart",
-    columns: ["cluster", "one-way delay, ms", "p50 ms", "round trips", "protocol minimum"],
+    columns: ["cluster", "one-way delay, ms", "round trips", "protocol minimum"],
     rows,
-    note: "The round trips are what the delay adds to p50, divided by twice the delay.",
+    note: "The round trips are what the delay adds to the median latency, divided by twice the delay.",
   };
   return { summary: [table], metrics };
 }

@@ -5,7 +5,7 @@ import { BASELINE, THIS } from "./variant.ts";
 
 export const RATIOS = "Ratios to the baseline";
 /** A second cluster of the baseline shows how much equal code differs. */
-const CONTROL = "the control";
+export const CONTROL = "the control";
 export const BASELINES: readonly string[] = [BASELINE, CONTROL];
 /** This number of rounds has exact quartiles. */
 export const RATIO_ROUNDS = 13;

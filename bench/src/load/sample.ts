@@ -31,3 +31,11 @@ export function writtenBytes(): number {
   if (!existsSync("/proc/self/io")) return NaN;
   return Number(/wchar: (\d+)/.exec(readFileSync("/proc/self/io", "utf8"))?.[1]);
 }
+
+/** Returns the CPU time of the children that have ended, in microseconds, or NaN on systems other than Linux. */
+export function endedChildrenUs(): number {
+  if (!existsSync("/proc/self/stat")) return NaN;
+  const fields = readFileSync("/proc/self/stat", "utf8").split(") ").at(-1)?.split(" ") ?? [];
+  // These two fields count hundredths of a second.
+  return 1e4 * (Number(fields[13]) + Number(fields[14]));
+}

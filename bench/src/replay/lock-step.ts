@@ -2,7 +2,7 @@
  * Gives several replicas the same slots in short turns. A machine's speed drifts more slowly than that, so the ratios of
  * their CPU times hold on a busy machine too.
  */
-import type { Counts, Probed } from "./probe.ts";
+import type { Counts } from "./counts.ts";
 import type { Solo } from "./solo.ts";
 import type { Slots, Workload } from "./workloads.ts";
 
@@ -15,7 +15,7 @@ export type Stepper = Pick<Solo, "replica" | "submit" | "settle">;
 /** What one operation costs. */
 export type Costs = Counts & { readonly cpuUs: number };
 
-export function costsOf(before: Probed, after: Probed, operations: number): Costs {
+export function costsOf(before: Costs, after: Costs, operations: number): Costs {
   const each = (what: keyof Costs): number => (after[what] - before[what]) / operations;
   return {
     cpuUs: each("cpuUs"),

@@ -1,62 +1,78 @@
-/** Runs `bench replay`, which compares what the same slots cost one replica of each variant. */
-import { figure, markdownTable, type Metric, type Outcome, type Table } from "@narses/complexity/internal";
-import { variantsOf, type VariantFlags } from "../load/variant.ts";
+/** Runs `bench replay`, which compares what the same slots of real applications cost one executor of each variant. */
+import { join } from "node:path";
+import { Checks, markdownTable, type Metric, type Outcome, type Table } from "@narses/complexity/internal";
+import { CONTROL, RATIOS } from "../load/ratios.ts";
+import { ROOT, THIS, variantsOf, type Variant, type VariantFlags } from "../load/variant.ts";
 import { byLength, type Length } from "../presets.ts";
-import { inLockStep, measureInLockStep, submitOpening } from "./lock-step.ts";
-import { withSolos } from "./solo.ts";
-import { payments, puts, type Workload } from "./workloads.ts";
-
-interface Replay {
-  readonly workload: () => Workload;
-  /** The operations of a tiny, a quick and a full run. */
-  readonly operations: readonly [number, number, number];
-}
-
-export const REPLAYS: Readonly<Record<string, Replay>> = {
-  payments: { workload: () => payments(250), operations: [1_500, 96_000, 600_000] },
-  puts: { workload: () => puts(1_000, 20), operations: [300, 15_360, 46_080] },
-  lone: { workload: () => puts(1_000, 1, 128), operations: [60, 3_840, 11_520] },
-};
+import { caseNamed, CASES } from "./cases.ts";
+import { measureCase, type Measured } from "./executors.ts";
 
 export interface ReplayOptions extends Length, VariantFlags {
-  readonly only?: readonly string[];
-  readonly operations?: number;
-  /** The cache of each variant that names none. */
-  readonly cacheMib?: number;
+  readonly only?: readonly string[] | undefined;
 }
 
-const COLUMNS = ["variant", "CPU µs", "ratio", "hashes", "state reads", "syncs", "bytes written", "RSS MB", "disk MB"];
+const COLUMNS = ["CPU µs", "hashes", "page reads", "KB written", "p99 of a slot, ms", "RSS MB"];
+const LEFT_OUT = "The figures leave out signatures, votes, messages, the scrub and the client. The file cache is warm.";
 
-/** The last third of the operations is measured. The others warm the replicas up, and let their state grow. */
+const cellsOf = ({ cpuUs, hashes, reads, writtenBytes, slotMs, rssBytes }: Measured): readonly number[] => [
+  cpuUs,
+  hashes,
+  reads,
+  writtenBytes / 1e3,
+  slotMs,
+  rssBytes / 1e6,
+];
+
+const countOf = (values: readonly string[]): number => new Set(values).size;
+
 export async function replay(options: ReplayOptions, progress: (text: string) => void): Promise<Outcome> {
-  const variants = variantsOf(options);
+  const variants = new Map<string, Variant>(variantsOf(options));
+  if (options.baseline !== undefined) variants.set(CONTROL, { checkout: options.baseline });
   const names = [...variants.keys()];
-  const cached = [...variants.values()].map((one) => ({ ...one, cacheMib: one.cacheMib ?? options.cacheMib }));
-  const summary: Table[] = [];
+  const size = {
+    scale: byLength(options, 0.001, 0.1, 1),
+    ...(options.tiny && { intervals: [1, 1] as const, perSlot: 2 }),
+    work: join(ROOT, "bench/results/replay-states"),
+  };
+  const rows: (string | number)[][] = [];
+  const comparisons: Table[] = [];
+  const checks = new Checks();
   const metrics: Record<string, Metric> = {};
-  for (const [load, plan] of Object.entries(REPLAYS)) {
-    if (options.only?.includes(load) === false) continue;
-    const workload = plan.workload();
-    const end = options.operations ?? byLength(options, ...plan.operations);
-    const first = Math.floor((2 * end) / 3);
-    const title = `${load}: each of the operations ${figure(first)} to ${figure(end)}, ${workload.perSlot} in a slot`;
-    progress(load);
-    const rows = await withSolos(workload.product, cached, async (solos) => {
-      await Promise.all(solos.map((solo) => submitOpening(solo, workload)));
-      await Promise.all(solos.map((solo) => inLockStep([solo], workload, 0, first)));
-      const costs = await measureInLockStep(solos, workload, first, end);
-      const sizes = await Promise.all(
-        solos.map(async (solo) => [(await solo.sample()).rssBytes / 1e6, solo.diskBytes() / 1e6]),
-      );
-      return costs.map(({ cpuUs, hashes, reads, syncs, writtenBytes }, i) => {
-        metrics[`${names[i]}, ${load}, CPU`] = { value: cpuUs, unit: "µs", kind: "cpu", better: "lower" };
-        const ratio = cpuUs / (costs[0]?.cpuUs ?? NaN);
-        return [names[i] ?? "", cpuUs, ratio, hashes, reads, syncs, writtenBytes, ...(sizes[i] ?? [])];
-      });
-    });
-    const table = { title, columns: COLUMNS, rows };
-    summary.push(table);
+  for (const name of options.only ?? Object.keys(CASES)) {
+    progress(name);
+    const { title } = caseNamed(name);
+    const all = await measureCase({ ...size, name }, [...variants.values()]);
+    const own = all[names.indexOf(THIS)] as Measured;
+    const compared = all.map((one, i) => [
+      names[i] ?? "",
+      one.cpuUs / (all[0]?.cpuUs ?? NaN),
+      ...cellsOf(one),
+      one.lastBlock.slice(0, 8),
+    ]);
+    const table = {
+      title: `${name}: ${title}`,
+      columns: ["variant", "ratio of CPU", ...COLUMNS, "last block"],
+      rows: compared,
+    };
     progress(`${markdownTable(table)}\n`);
+    comparisons.push(table);
+    rows.push([title, ...cellsOf(own)]);
+    // Variants with the same cluster must make the same blocks, with the same results and state roots.
+    const clusters = countOf(all.map(({ clusterId }) => clusterId));
+    checks.equal(`${name}: different chains`, countOf(all.map(({ lastBlock }) => lastBlock)), clusters);
+    metrics[`${name}, CPU`] = { value: own.cpuUs, unit: "µs", kind: "cpu", better: "lower" };
   }
-  return { summary, metrics };
+  const summary = {
+    title: "What one operation costs one executor",
+    columns: ["load", ...COLUMNS],
+    rows,
+    note: LEFT_OUT,
+  };
+  const title = options.baseline === undefined ? "Ratios to the first variant" : RATIOS;
+  return {
+    summary: [summary],
+    sections: variants.size > 1 ? [{ title, tables: comparisons }] : [],
+    checks: checks.all,
+    metrics,
+  };
 }

@@ -1,7 +1,7 @@
-/** Defines the operations of a replay. Each depends only on its number, so every variant and every run gets the same. */
-import { createHash } from "node:crypto";
+/** Defines the operations that a whole replica gets. Each depends only on its number, so every variant and every run gets the same. */
 import type { Operation } from "@narses/etcd/state-machine";
 import { madeUpOrders } from "../load/standing-orders.ts";
+import { noise } from "./loads/load.ts";
 
 export interface Slots {
   readonly perSlot: number;
@@ -19,10 +19,6 @@ export const VALUE_BYTES = 3_000;
 export const GROUPS = 10;
 
 type Step = Extract<Operation, { readonly type: "write" }>["txn"]["success"][number];
-
-/** Returns bytes that no storage engine can compress. */
-const noise = (seed: number, outputLength: number): Buffer =>
-  createHash("shake128", { outputLength }).update(String(seed)).digest();
 
 export const prefixOf = (group: number): Buffer =>
   Buffer.from(`/registry/pods/group-${String(group).padStart(2, "0")}/`);
@@ -48,14 +44,12 @@ export const puts = (keys: number, perSlot: number, valueBytes: number = VALUE_B
   operation: (index) => writeOf([putOf(noise(index, 4).readUInt32LE() % keys, -1 - index, valueBytes)]),
 });
 
-/** The payments repeat the first `ordersMax` standing orders, each time with a new idempotency key. */
-export function payments(perSlot: number, ordersMax?: number): Workload {
-  const orders = madeUpOrders()
-    .slice(0, ordersMax)
-    .map((line) => {
-      const [from, bank, account, amount] = line.split(",");
-      return { type: "transfer", from, to: `${bank}:${account}`, asset: "CZK", amount };
-    });
+/** The payments repeat the standing orders, each time with a new idempotency key. */
+export function payments(perSlot: number): Workload {
+  const orders = madeUpOrders().map((line) => {
+    const [from, bank, account, amount] = line.split(",");
+    return { type: "transfer", from, to: `${bank}:${account}`, asset: "CZK", amount };
+  });
   const opening = [{ asset: "CZK", amount: "1000000000.00" }];
   const accounts = new Set(orders.flatMap(({ from, to }) => [from, to]));
   return {
