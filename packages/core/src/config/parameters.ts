@@ -135,7 +135,7 @@ export interface Parameters {
   readonly checkpointRoots?: boolean;
   /**
    * The state has 2 to this power pages before any is split, from 12 to 20. It can be chosen only when the cluster is
-   * created. With `pageSplitBytes`, the default suits a state of any size.
+   * created. The default suits up to 250,000 keys. Choose 18 for up to a million keys, and 20 for more.
    */
   readonly stateBits?: number;
   /**
