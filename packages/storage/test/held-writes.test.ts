@@ -146,6 +146,41 @@ test("a write to a full page fails at once, for as long as that page is not spli
   expect(() => state.put(small, payload(0, 1_000))).toThrow(RangeError);
 });
 
+test("the largest cache changes no write", async () => {
+  const state = await filled(await memoryStateStore({ hasher, bucketBits: BITS, cacheBytes: Number.MAX_SAFE_INTEGER }));
+  const plain = await filled(await memoryStateStore({ hasher, bucketBits: BITS }));
+  const below = drawsOf(0);
+  for (let blocks = 0; blocks < 5; blocks++) block([state, plain], below);
+  expect(state.root()).toBe(plain.root());
+});
+
+test("replacing large values with small ones leaves no reading for the root", async () => {
+  const sha256 = vi.fn((...parts: Uint8Array[]) => hasher.sha256(...parts));
+  const state = await filled(await new Disk().open({ ...hasher, sha256 }));
+  const large = KEYS.slice(0, 5);
+  for (const key of large) state.put(key, payload(1, 50_000));
+  await state.checkpoint(seqNum(2));
+  state.splitPages?.(SPLIT_BYTES);
+  state.splitPages?.(SPLIT_BYTES);
+  for (const key of large) state.put(key, payload(2, 10));
+  sha256.mockClear();
+  state.root();
+  expect(sha256.mock.calls.flat().reduce((sum, { length }) => sum + length, 0)).toBeLessThan(50_000);
+});
+
+test("a listing has the spilled keys while their checkpoint is in flight", async () => {
+  const state = await filled(await new Disk().open());
+  for (const key of KEYS) {
+    state.put(`new/${key}`, payload(1, 200));
+    await state.writeEarly?.();
+  }
+  let release = (): void => undefined;
+  const durable = state.checkpoint(seqNum(2), new Promise((resolve) => (release = resolve)));
+  expect(await state.keys("new/", 1_000)).toHaveLength(KEYS.length);
+  release();
+  await durable;
+});
+
 test("a spill writes nothing to the database, and a restart finds the last checkpoint", async () => {
   const disk = new Disk();
   const state = await filled(await disk.open());

@@ -6,6 +6,8 @@ import type { LivePages } from "./live-pages.ts";
 const HOT_SHARE = 1 / 16;
 /** The pages that they will change take at most this share. */
 const HOT_PAGES_SHARE = 1 / 4;
+/** A larger cache gives them no more, because the pause at a checkpoint would grow with it. */
+const COUNTED_CACHE_BYTES_MAX = 256 << 20;
 
 export class LiveEntries {
   readonly #pages: LivePages;
@@ -15,10 +17,8 @@ export class LiveEntries {
 
   constructor(pages: LivePages, cacheBytes: number) {
     this.#pages = pages;
-    this.#hot = new HotValues({
-      bytesMax: Math.floor(HOT_SHARE * cacheBytes),
-      pageBytesMax: HOT_PAGES_SHARE * cacheBytes,
-    });
+    const bytes = Math.max(0, Math.min(cacheBytes, COUNTED_CACHE_BYTES_MAX));
+    this.#hot = new HotValues({ bytesMax: Math.floor(HOT_SHARE * bytes), pageBytesMax: HOT_PAGES_SHARE * bytes });
   }
 
   /**
@@ -28,6 +28,7 @@ export class LiveEntries {
   beginBlock(): void {
     const { rule, tree } = this.#pages;
     this.#holdsBack = rule?.below === 2 ** tree.bits && ++this.#blocksSinceFlush > 1;
+    if (this.#holdsBack) this.#hot.allocate();
   }
 
   get(key: string): Uint8Array | undefined {
