@@ -163,6 +163,11 @@ async function readFrom(connection: Connection, replica: number, wanted: Wanted,
   return { last, timeMs, balances: watched.balances };
 }
 
+function isOfLocalDisk(error: unknown): boolean {
+  const { code, syscall } = error as NodeJS.ErrnoException;
+  return code === "DISK_FAILED" || (syscall === "write" && ["ENOSPC", "EDQUOT", "EFBIG", "EIO"].includes(code ?? ""));
+}
+
 /**
  * Replays the chain from the first replica that can supply all of it. `begin` is called before each attempt, and the
  * caller must then discard the entries of the previous attempt.
@@ -181,7 +186,7 @@ export async function readHistory(connection: Connection, begin: () => void, wan
       } catch (error) {
         wanted.signal.throwIfAborted();
         // Another replica cannot help if this machine's disk has failed.
-        if (error instanceof NarsesError && error.code === "DISK_FAILED") throw error;
+        if (isOfLocalDisk(error)) throw error;
         problems.push(`replica ${replica}: ${error instanceof Error ? error.message : String(error)}`);
       } finally {
         rmSync(dir, { recursive: true, force: true });

@@ -2,6 +2,7 @@
  * Replays a chain, from genesis or from a snapshot, and checks that every block gives the same results and
  * state root. The commit certificates prove the order and the replay proves the outcome, so no replica has to be trusted.
  */
+import { existsSync, readdirSync } from "node:fs";
 import { NarsesError, view, type Block, type ClusterConfig, type StateMachine } from "@narses/core";
 import { Epochs, verifySnapshotHead, type Membership } from "@narses/client";
 import type { OperationPlace } from "@narses/client/internal";
@@ -88,7 +89,7 @@ function missingBlocks(head: number, next: number): NarsesError {
 /**
  * Opens a replay, whose first block must be genesis (block 0). The caller must close it. The state is in memory, unless
  * `dir` names an empty directory for it, which the caller may remove after closing.
- * @throws NarsesError DATA_DIR_FOREIGN if `dir` already holds a state.
+ * @throws NarsesError DATA_DIR_FOREIGN if `dir` is not empty.
  */
 export async function openReplay(
   cluster: ClusterConfig,
@@ -96,12 +97,14 @@ export async function openReplay(
   { dir }: { readonly dir?: string | undefined } = {},
 ): Promise<Replay> {
   const epochs = new Epochs(cluster);
+  // Even opening a state can change it.
+  if (dir !== undefined && existsSync(dir) && readdirSync(dir).length > 0)
+    throw new NarsesError("DATA_DIR_FOREIGN", `${dir} is not empty; pass an empty \`dir\``, { path: dir });
   const layout = { hasher, bucketBits: cluster.parameters.stateBits };
   const state = await (dir === undefined
     ? memoryStateStore(layout)
     : openStateStore({ ...layout, directory: dir, pageLog: true }));
   try {
-    if (!state.fresh) throw new NarsesError("DATA_DIR_FOREIGN", `${dir} already holds a state; pass an empty \`dir\``);
     const parts = { epochs, app, state, blocks: memoryBlockStore(), hasher, logger };
     const { genesis } = await openHeads({ ...epochs.first, ...parts, mustExist: false });
     return new ChainReplay(epochs, app, state, genesis);
