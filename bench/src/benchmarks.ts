@@ -138,7 +138,7 @@ export interface RunOptions extends Flags {
   readonly command?: string;
 }
 
-/** Runs a benchmark, writes its report and prints a summary. The exit status is 1 if a count misses its closed form. */
+/** Runs a benchmark, writes its report and prints a summary. The exit status is 1 if a check fails. */
 export async function runBenchmark(
   { name, title, run }: Benchmark,
   { out, command = name, ...flags }: RunOptions,
@@ -155,7 +155,7 @@ export async function runBenchmark(
   for (const { name: what, measured, expected } of failed.slice(0, 20))
     process.stderr.write(`MISMATCH ${what}: measured ${measured}, theory ${expected}\n`);
   if (result.checks.length > 0)
-    process.stdout.write(`${result.checks.length - failed.length} of ${result.checks.length} closed forms met\n`);
+    process.stdout.write(`${result.checks.length - failed.length} of ${result.checks.length} checks passed\n`);
   process.stdout.write(`report: ${join(relative(process.cwd(), directory), "report.html")}\n`);
   if (failed.length > 0) process.exitCode = 1;
   return result;

@@ -5,7 +5,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { serialize } from "node:v8";
-import { PARAMETER_DEFAULTS } from "@narses/core";
+import { checkParameters, PARAMETER_DEFAULTS } from "@narses/core";
 import { bundleWith } from "../load/bundle.ts";
 import { Child } from "../load/ipc.ts";
 import { profiling } from "../load/program.ts";
@@ -48,7 +48,9 @@ function parametersOf({ parameters = {} }: Variant): Job["parameters"] {
       throw new RangeError(`--variant needs a whole number, true or false for ${name}, but got "${value}"`);
     return [name, JSON.parse(String(value)) as unknown];
   });
-  return Object.fromEntries(values) as Job["parameters"];
+  const own = Object.fromEntries(values) as Job["parameters"];
+  checkParameters({ ...PARAMETER_DEFAULTS, ...own });
+  return own;
 }
 
 async function prepare(variant: Variant, job: Job, work: string): Promise<readonly string[]> {
