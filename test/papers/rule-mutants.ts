@@ -109,7 +109,7 @@ export const RULE_MUTANTS: Readonly<Record<string, ChosenMutant>> = {
   C1: ["checkpoint", "proof.length >= strong(r)", "proof.length >= strong(r) - 1"],
   C2: ["checkpoint", "this.#kept.length > «CHECKPOINTS_KEPT»", "1"],
   C3: ["executor", "seq, parent: «parent.hash», timestampMs", "NULL_DIGEST"],
-  C4: ["state-store", "this.#root = «this.#live.tree.root()»; return", "this.#root"],
+  C4: ["state-store", "rehash()) this.#root = «undefined»;", "this.#root"],
   C5: ["checkpoint", "slot.proposal === undefined && slot.prepared === undefined", "true"],
   C6: ["status", "«answerCheckpoints(r, from, status)»;", "undefined"],
 

@@ -2,14 +2,20 @@
  * Replays a chain, from genesis or from a snapshot, and checks that every block gives the same results and
  * state root. The commit certificates prove the order and the replay proves the outcome, so no replica has to be trusted.
  */
-import { existsSync, readdirSync } from "node:fs";
+import { mkdirSync, readdirSync } from "node:fs";
 import { NarsesError, view, type Block, type ClusterConfig, type StateMachine } from "@narses/core";
 import { Epochs, verifySnapshotHead, type Membership } from "@narses/client";
 import type { OperationPlace } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import { AbandonedInChain, checkAppVersion, createExecutor, type Executor, type Head } from "@narses/execution";
 import { openHeads, silentLogger as logger } from "@narses/runtime";
-import { memoryBlockStore, memoryStateStore, openStateStore, type AuthenticatedState } from "@narses/storage";
+import {
+  memoryBlockStore,
+  memoryStateStore,
+  openStateStore,
+  type AuthenticatedState,
+  type StateOptions,
+} from "@narses/storage";
 import { snapshotInMemory } from "@narses/storage/internal";
 import { blockHash } from "@narses/wire";
 import { requireSame } from "./difference.ts";
@@ -57,7 +63,7 @@ class ChainReplay implements Replay {
     requireSame(block, executor.execute(seq, block.batch, { view: view(0), seq, digest, commits: [] }).block);
     // This lets the state drop what it keeps about its changes.
     if (seq % epoch.cluster.parameters.checkpointInterval === 0) await this.#state.checkpoint(seq);
-    else await this.#state.writeEarly?.();
+    await this.#state.writeEarly?.();
   }
 
   abandoned(): readonly OperationPlace[] {
@@ -86,6 +92,14 @@ function missingBlocks(head: number, next: number): NarsesError {
   return new NarsesError("BLOCKS_MISSING", message, { first: head + 1, last: next - 1 });
 }
 
+/** The directory is checked first, because even opening a state can change it. */
+async function newStateIn(directory: string, layout: StateOptions): Promise<AuthenticatedState> {
+  mkdirSync(directory, { recursive: true });
+  if (readdirSync(directory).length > 0)
+    throw new NarsesError("DATA_DIR_FOREIGN", `${directory} is not empty; pass an empty \`dir\``, { path: directory });
+  return openStateStore({ ...layout, directory, pageLog: true });
+}
+
 /**
  * Opens a replay, whose first block must be genesis (block 0). The caller must close it. The state is in memory, unless
  * `dir` names an empty directory for it, which the caller may remove after closing.
@@ -97,13 +111,8 @@ export async function openReplay(
   { dir }: { readonly dir?: string | undefined } = {},
 ): Promise<Replay> {
   const epochs = new Epochs(cluster);
-  // Even opening a state can change it.
-  if (dir !== undefined && existsSync(dir) && readdirSync(dir).length > 0)
-    throw new NarsesError("DATA_DIR_FOREIGN", `${dir} is not empty; pass an empty \`dir\``, { path: dir });
   const layout = { hasher, bucketBits: cluster.parameters.stateBits };
-  const state = await (dir === undefined
-    ? memoryStateStore(layout)
-    : openStateStore({ ...layout, directory: dir, pageLog: true }));
+  const state = await (dir === undefined ? memoryStateStore(layout) : newStateIn(dir, layout));
   try {
     const parts = { epochs, app, state, blocks: memoryBlockStore(), hasher, logger };
     const { genesis } = await openHeads({ ...epochs.first, ...parts, mustExist: false });
