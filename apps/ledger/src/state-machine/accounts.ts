@@ -112,7 +112,7 @@ export function createAccount(
       { field: "id", account: op.id },
     );
   }
-  const party = caller.hasFourthRules === true ? admitAccount(store, caller, op.id, owner) : undefined;
+  const party = caller.behaviours.enforcesGrants ? admitAccount(store, caller.behaviours, op.id, owner) : undefined;
   addAccount(store, {
     id: op.id,
     owner,
@@ -129,7 +129,7 @@ export function createAccount(
     requireIssuer(caller, asset, "give an opening balance in it");
     post(store, { debit: issuanceOf(store, asset), credit: requireAccount(store, op.id, "id"), asset, minor });
   }
-  const isDated = caller.hasFourthRules === true && openings.length > 0;
+  const isDated = caller.behaviours.datesOpeningBalances && openings.length > 0;
   return { replayed: false, id: op.id, owner, ...(isDated && { seq: context.seq, time: context.time }) };
 }
 

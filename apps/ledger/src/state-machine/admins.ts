@@ -1,6 +1,7 @@
 /** Decides who the admins are and how many of them must approve, under rules 3. */
 import type { AppMembership, AppReader, AppStore, OperationContext } from "narses/client";
 import type { ApprovalsSet } from "./approvals.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { requireAdmin, requireAdminRole, type Caller } from "./caller.ts";
 import { takesPlace } from "./governance.ts";
 import { dropSuccessors } from "./keys.ts";
@@ -18,7 +19,7 @@ import {
   putMember,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { hasSixthRules, setRules } from "./rules.ts";
+import { setRules } from "./rules.ts";
 
 export interface AdminsSet {
   readonly admins: readonly string[];
@@ -48,12 +49,12 @@ export function checkAdmins({ admins, needed }: SetAdmins): void {
 
 export function setAdmins(op: SetAdmins, caller: Caller, context: OperationContext): AdminsSet {
   const { store, membership } = context;
-  const rules = { hasSixthRules: hasSixthRules(context) };
+  const behaviours = behavioursOf(context);
   requireAdmin(store, caller, "replace the admins");
   checkAdmins(op);
   const keys = op.admins.map(({ publicKey }) => publicKey);
   const counters = countersOf(store);
-  const added = keys.filter((key) => !takesPlace(memberOf(store, key), rules)).length;
+  const added = keys.filter((key) => !takesPlace(memberOf(store, key), behaviours)).length;
   // An admin who has filled the table of members must not be able to block its own replacement.
   const isRecovery = membership?.approvers.keys.includes(caller.publicKey) === true;
   if (added > 0 && counters.members + added > MEMBERS_MAX && !isRecovery)

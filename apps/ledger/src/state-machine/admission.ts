@@ -1,9 +1,9 @@
 /** Decides which keys the replicas admit, in a cluster that leaves that to the ledger. */
 import { toHex, type QueryContext } from "narses/client";
+import { behavioursOf } from "./behaviours.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { managerOf, partyIdOf, partyKeyOf, standingOf } from "./party-keys.ts";
 import { memberOf } from "./records.ts";
-import { hasSixthRules } from "./rules.ts";
 
 /** Replicas take such a name as it is, and it is too short to equal a key. */
 const PLAIN_NAME = /^[ -~]{1,63}$/;
@@ -16,7 +16,7 @@ export function payerOf(publicKey: Uint8Array, context: QueryContext, digestOf: 
   const { store } = context;
   const key = toHex(publicKey);
   const roles = memberOf(store, key)?.roles ?? [];
-  const record = hasSixthRules(context) ? partyKeyOf(store, key) : undefined;
+  const record = behavioursOf(context).hasPartyKeys ? partyKeyOf(store, key) : undefined;
   if (record === undefined) return roles.length > 0 ? key : undefined;
   const { party } = record;
   // A manager pays for itself, or a thief could use up the party's share and so keep the stolen key.

@@ -1,27 +1,22 @@
 /** Identifies the submitter of an operation and checks its rights. Rights come from the signing key alone. */
 import { toHex, type ApplyContext, type AppReader } from "narses/client";
+import { behavioursOf, type Behaviours } from "./behaviours.ts";
 import type { Role } from "./operations.ts";
 import { partyKeyOf, standingOf, type Standing } from "./party-keys.ts";
 import { approvalsOf, memberOf, type Account, type Asset } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { hasFourthRules, hasSixthRules } from "./rules.ts";
 
 export interface Caller {
   readonly publicKey: string;
   /** The client id. Each client has its own namespace of idempotency keys. */
   readonly client: string;
   readonly roles: readonly Role[];
-  /** Set when the caller acts under rules 4. */
-  readonly hasFourthRules?: boolean;
-  /** Set when the caller acts under rules 6. */
-  readonly hasSixthRules?: boolean;
+  readonly behaviours: Behaviours;
   /** Rules 6: what the key may do for its party, if it has one. */
   readonly standing?: Standing | undefined;
   /** Set when the required number of admins have approved the operation. */
   readonly approved?: true;
 }
-
-export type RulesInForce = Pick<Caller, "hasFourthRules" | "hasSixthRules">;
 
 const short = (publicKey: string): string => `${publicKey.slice(0, 16)}…`;
 
@@ -35,14 +30,13 @@ export function callerOf(
     refuse("NOT_A_MEMBER", `key ${short(publicKey)} is not a member of this ledger; ask an admin to add it`, {
       publicKey,
     });
-  const isSixth = hasSixthRules(context);
+  const behaviours = behavioursOf(context);
   return {
     publicKey,
     client: context.client,
     roles,
-    hasFourthRules: hasFourthRules(context),
-    hasSixthRules: isSixth,
-    standing: isSixth ? standingOf(context.store, publicKey) : undefined,
+    behaviours,
+    standing: behaviours.hasPartyKeys ? standingOf(context.store, publicKey) : undefined,
   };
 }
 

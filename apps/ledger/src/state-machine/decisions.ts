@@ -8,6 +8,7 @@
 import { toHex, type AppMembership, type AppReader, type OperationContext } from "narses/client";
 import { checkAdmins, surplusAdmins } from "./admins.ts";
 import type { Approved } from "./approvals.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { callerOf, requireAdminRole, type Caller } from "./caller.ts";
 import { checkGrants, requireCurrentPlan } from "./grants.ts";
 import { APPROVAL_MS, APPROVALS_OPEN_MAX } from "./limits.ts";
@@ -79,7 +80,8 @@ function tally(
 
 function requireVoter(operation: AdminOperation, context: OperationContext): Caller {
   const publicKey = toHex(context.publicKey);
-  if (isApprover(context, operation, publicKey)) return { publicKey, client: context.client, roles: ["admin"] };
+  if (isApprover(context, operation, publicKey))
+    return { publicKey, client: context.client, roles: ["admin"], behaviours: behavioursOf(context) };
   const caller = callerOf(context);
   requireAdminRole(caller, "approve what admins do");
   if (countsAsAdmin(context, publicKey)) return caller;

@@ -2,6 +2,7 @@
 import { AppRejection, NarsesError, type AppStore } from "narses/client";
 import * as z from "zod";
 import { addAccount } from "./accounts.ts";
+import { behavioursOf } from "./behaviours.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { storeGrants } from "./grants.ts";
 import { addAsset, addMember } from "./governance.ts";
@@ -124,15 +125,11 @@ function fill(genesis: LedgerGenesis, store: AppStore, digestOf: PayloadDigest):
   for (const member of members) {
     if (memberOf(store, member.publicKey) !== undefined)
       throw invalid("members", `names key ${member.publicKey} twice`);
-    addMember(
-      store,
-      { hasSixthRules: genesis.ledger >= 6 },
-      {
-        publicKey: member.publicKey,
-        roles: ROLES.filter((role) => member.roles.includes(role)),
-        name: member.name ?? "",
-      },
-    );
+    addMember(store, behavioursOf({ version: genesis.ledger }), {
+      publicKey: member.publicKey,
+      roles: ROLES.filter((role) => member.roles.includes(role)),
+      name: member.name ?? "",
+    });
   }
   if (genesis.approvals !== undefined) putApprovals(store, { needed: genesis.approvals, pending: [] });
   if (genesis.ledger >= 3 && (genesis.approvals ?? 1) > 1) {

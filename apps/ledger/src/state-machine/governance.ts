@@ -1,7 +1,8 @@
 /** The admin operations that manage members and assets. */
 import type { AppStore } from "narses/client";
 import { addAccount, ISSUANCE_PREFIX } from "./accounts.ts";
-import { requireAdmin, type Caller, type RulesInForce } from "./caller.ts";
+import type { Behaviours } from "./behaviours.ts";
+import { requireAdmin, type Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { ASSETS_MAX, MEMBERS_MAX } from "./limits.ts";
 import { ROLES, type CreateAsset, type SetMember } from "./operations.ts";
@@ -85,25 +86,29 @@ export function createAsset(op: CreateAsset, caller: Caller, store: AppStore, di
 export function setMember(op: SetMember, caller: Caller, store: AppStore): MemberSet {
   requireAdmin(store, caller, "change members");
   const roles = ROLES.filter((role) => op.roles.includes(role)); // canonical order, no duplicates
-  addMember(store, caller, { publicKey: op.publicKey, roles, ...(op.name === undefined ? {} : { name: op.name }) });
+  addMember(store, caller.behaviours, {
+    publicKey: op.publicKey,
+    roles,
+    ...(op.name === undefined ? {} : { name: op.name }),
+  });
   return { publicKey: op.publicKey, roles };
 }
 
 /** Returns whether a key counts against the limit of members. Before rules 6, it keeps its place without a role too. */
-export function takesPlace(member: Pick<Member, "roles" | "isAdded"> | undefined, rules: RulesInForce): boolean {
+export function takesPlace(member: Pick<Member, "roles" | "isAdded"> | undefined, behaviours: Behaviours): boolean {
   if (member === undefined) return false;
-  return rules.hasSixthRules !== true || (member.roles.length > 0 && member.isAdded !== true);
+  return !behaviours.countsOnlyActiveMembers || (member.roles.length > 0 && member.isAdded !== true);
 }
 
 /** Adds or updates a member. If `name` is omitted, the member keeps its name. Genesis also uses this function. */
 export function addMember(
   store: AppStore,
-  rules: RulesInForce,
+  behaviours: Behaviours,
   member: { readonly publicKey: string; readonly name?: string; readonly roles: MemberRoles },
 ): void {
   const before = memberOf(store, member.publicKey);
   const counters = countersOf(store);
-  const members = counters.members + Number(takesPlace(member, rules)) - Number(takesPlace(before, rules));
+  const members = counters.members + Number(takesPlace(member, behaviours)) - Number(takesPlace(before, behaviours));
   const admins =
     counters.admins + Number(member.roles.includes("admin")) - Number(before?.roles.includes("admin") ?? false);
   if (members > counters.members && members > MEMBERS_MAX)

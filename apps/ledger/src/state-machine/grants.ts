@@ -3,7 +3,8 @@
  * and within its quota. A key hands an account or an asset only to another key of its party, so nobody is handed a debt.
  */
 import type { AppReader, AppStore, OperationContext } from "narses/client";
-import { requireAdmin, type Caller, type RulesInForce } from "./caller.ts";
+import { behavioursOf, type Behaviours } from "./behaviours.ts";
+import { requireAdmin, type Caller } from "./caller.ts";
 import { GRANTS_LENGTH_MAX } from "./limits.ts";
 import { isSettled } from "./matters.ts";
 import { claimantOf, grantOf, grantsProblem, holderOfName, mayOpen, partyOfKey } from "./names.ts";
@@ -20,7 +21,6 @@ import {
   type Grant,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { hasFifthRules, hasSixthRules } from "./rules.ts";
 
 export interface GrantsSet {
   /** The names of the parties. */
@@ -31,12 +31,12 @@ export function checkGrants(store: AppReader, parties: readonly Party[], version
   const isTooLong = JSON.stringify(parties).length > GRANTS_LENGTH_MAX;
   const problem = isTooLong ? `have more than ${GRANTS_LENGTH_MAX} characters` : grantsProblem(parties, version);
   if (problem !== undefined) refuse("OPERATION_INVALID", `parties: the grants ${problem}`, { field: "parties" });
-  if (hasSixthRules({ version })) requireOwnKeys(store, parties);
+  if (behavioursOf({ version }).hasPartyKeys) requireOwnKeys(store, parties);
 }
 
 export function storeGrants(store: AppStore, parties: readonly Party[], version: number): void {
   checkGrants(store, parties, version);
-  if (hasSixthRules({ version })) recordKeys(store, grantsOf(store), parties);
+  if (behavioursOf({ version }).hasPartyKeys) recordKeys(store, grantsOf(store), parties);
   putGrants(store, parties.map(grantOf));
 }
 
@@ -52,20 +52,25 @@ export function setGrants(op: SetGrants, caller: Caller, context: OperationConte
   const { parties } = op;
   requireCurrentPlan(op, store);
   requireAdmin(store, caller, "change the grants");
-  if (hasFifthRules(context) && !isSettled(op, store)) putGrantsRevision(store, grantsRevision(store) + 1);
+  if (behavioursOf(context).countsGrantRevisions && !isSettled(op, store))
+    putGrantsRevision(store, grantsRevision(store) + 1);
   storeGrants(store, parties, context.version);
   return { parties: parties.map(({ name }) => name) };
 }
 
 /** Returns the party for which a key may take an account. */
-const partyFor = (store: AppReader, rules: RulesInForce, grants: readonly Grant[], key: string): Grant | undefined =>
-  rules.hasSixthRules === true ? partyOfActiveKey(store, key) : partyOfKey(grants, key);
+const partyFor = (
+  store: AppReader,
+  behaviours: Behaviours,
+  grants: readonly Grant[],
+  key: string,
+): Grant | undefined => (behaviours.hasPartyKeys ? partyOfActiveKey(store, key) : partyOfKey(grants, key));
 
 /** Counts a new account against the quota of its owner's party, and returns that party. Without grants there is none. */
-export function admitAccount(store: AppStore, rules: RulesInForce, id: string, owner: string): string | undefined {
+export function admitAccount(store: AppStore, behaviours: Behaviours, id: string, owner: string): string | undefined {
   const grants = grantsOf(store);
   if (grants.length === 0) return undefined;
-  const party = partyFor(store, rules, grants, owner);
+  const party = partyFor(store, behaviours, grants, owner);
   if (party === undefined || !mayOpen(party, id)) {
     const why =
       party === undefined
@@ -87,20 +92,20 @@ export function admitAccount(store: AppStore, rules: RulesInForce, id: string, o
 }
 
 /** Returns whether a key may hand an account or an asset to another key without the admins. */
-export function isWithinParty(store: AppReader, rules: RulesInForce, from: string, to: string): boolean {
+export function isWithinParty(store: AppReader, behaviours: Behaviours, from: string, to: string): boolean {
   const grants = grantsOf(store);
   if (grants.length === 0) return true;
-  const party = partyFor(store, rules, grants, to);
+  const party = partyFor(store, behaviours, grants, to);
   return party?.manager === undefined
     ? party?.keys.includes(from) === true
     : partyKeyOf(store, from)?.party === party.name;
 }
 
 /** Not even the admins may give an account under one party's prefix to another, unless they change the grants. */
-export function requireFitOwner(store: AppReader, rules: RulesInForce, id: string, owner: string): void {
+export function requireFitOwner(store: AppReader, behaviours: Behaviours, id: string, owner: string): void {
   const grants = grantsOf(store);
   const holder = holderOfName(grants, id);
-  if (holder === undefined || partyFor(store, rules, grants, owner)?.name === holder.name) return;
+  if (holder === undefined || partyFor(store, behaviours, grants, owner)?.name === holder.name) return;
   const problem = `account ${id} lies under a prefix of party ${JSON.stringify(holder.name)}`;
   refuse("NOT_ALLOWED", `owner: ${problem}; add key ${owner.slice(0, 16)}… to its grants first`, {
     field: "owner",

@@ -56,7 +56,7 @@ export function earlierUse(
   const { idempotencyKey, payload } = wanted;
   const used = usedKeyOf(store, keeperOf(caller, digestOf), idempotencyKey);
   if (used === undefined)
-    return caller.hasFourthRules === true ? useByFormerOwner(store, caller, wanted, digestOf) : undefined;
+    return caller.behaviours.remembersFormerOwners ? useByFormerOwner(store, caller, wanted, digestOf) : undefined;
   if (digestOf.equal(used.payload, payload)) return used;
   refuse(
     "IDEMPOTENCY_CONFLICT",

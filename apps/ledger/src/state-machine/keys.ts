@@ -5,15 +5,8 @@
  * cannot replace one at once. The replacement takes effect after a notice period, during which the issuer can object.
  */
 import type { AppStore, OperationContext } from "narses/client";
-import {
-  actsFor,
-  isAdmin,
-  requireAdmin,
-  requireOwner,
-  requireNotFrozen,
-  type Caller,
-  type RulesInForce,
-} from "./caller.ts";
+import { behavioursOf, type Behaviours } from "./behaviours.ts";
+import { actsFor, isAdmin, requireAdmin, requireOwner, requireNotFrozen, type Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { isWithinParty, requireFitOwner } from "./grants.ts";
 import { FORMER_OWNERS_MAX, ISSUER_NOTICE_MS } from "./limits.ts";
@@ -33,7 +26,7 @@ import {
   type Successor,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { hasFourthRules, hasSixthRules, rulesOf } from "./rules.ts";
+import { rulesOf } from "./rules.ts";
 
 export interface OwnerSet {
   readonly replayed: boolean;
@@ -59,13 +52,13 @@ export interface IssuerDue {
 /** Under rules 4 an account remembers its former owners, so that their payments are not made again. */
 function withOwner(
   store: AppStore,
-  rules: RulesInForce,
+  behaviours: Behaviours,
   account: Account,
   owner: string,
   digestOf: PayloadDigest,
 ): Account {
-  if (rules.hasFourthRules !== true || owner === account.owner) return { ...account, owner };
-  const party = rules.hasSixthRules === true ? partyKeyOf(store, account.owner)?.party : undefined;
+  if (!behaviours.remembersFormerOwners || owner === account.owner) return { ...account, owner };
+  const party = behaviours.hasPartyKeys ? partyKeyOf(store, account.owner)?.party : undefined;
   const leavesParty = party !== undefined && partyKeyOf(store, owner)?.party !== party;
   const last = [...(leavesParty ? [partyIdOf(party, digestOf)] : []), digestOf.clientOf(account.owner)];
   const earlier = (account.formerOwners ?? []).filter((client) => !last.includes(client));
@@ -74,7 +67,7 @@ function withOwner(
 
 /** Returns why the owner of an account, or the issuer of an asset, needs the admins to hand it to this key. */
 function obstacleToHandingOn(store: AppStore, caller: Caller, account: Account, key: string): string | undefined {
-  if (key === account.owner || isWithinParty(store, caller, account.owner, key)) return undefined;
+  if (key === account.owner || isWithinParty(store, caller.behaviours, account.owner, key)) return undefined;
   return `key ${key.slice(0, 16)}… does not belong to the same party`;
 }
 
@@ -87,10 +80,10 @@ export function setOwner(op: SetOwner, caller: Caller, store: AppStore, digestOf
   // This check precedes the check of rights, because a caller that retries after a lost reply no longer owns the
   // account.
   if (account.owner === op.owner && account.kind === "customer") return { replayed: true, id: op.id, owner: op.owner };
-  const isFourth = caller.hasFourthRules === true;
+  const { behaviours } = caller;
   const isOwn = actsFor(store, caller, account.owner) && account.frozen !== true;
   const obstacle =
-    isOwn && isFourth && account.kind === "customer"
+    isOwn && behaviours.enforcesGrants && account.kind === "customer"
       ? obstacleToHandingOn(store, caller, account, op.owner)
       : undefined;
   if (obstacle !== undefined && !isAdmin(caller)) refuseHandingOn("owner", obstacle);
@@ -100,10 +93,10 @@ export function setOwner(op: SetOwner, caller: Caller, store: AppStore, digestOf
     requireNotFrozen(account, "id");
   }
   if (!mayHandOn) requireAdmin(store, caller, "give an account to another key");
-  if (isFourth) requireFitOwner(store, caller, op.id, op.owner);
-  const isRecovery = isFourth && (!mayHandOn || caller.approved === true);
+  if (behaviours.enforcesGrants) requireFitOwner(store, behaviours, op.id, op.owner);
+  const isRecovery = behaviours.endsSettlersAtRecovery && (!mayHandOn || caller.approved === true);
   const recovery = isRecovery && { recoveredAfter: reservationCount(store) };
-  putAccount(store, { ...withOwner(store, caller, account, op.owner, digestOf), ...recovery });
+  putAccount(store, { ...withOwner(store, behaviours, account, op.owner, digestOf), ...recovery });
   dropApprovals(store, (pending) => pending.type === op.type && pending.id === op.id && pending.owner === op.owner);
   return { replayed: false, id: op.id, owner: op.owner };
 }
@@ -118,8 +111,7 @@ function replaceIssuer(
 ): void {
   const { store } = context;
   putAsset(store, { ...asset, issuer });
-  const rules = { hasFourthRules: hasFourthRules(context), hasSixthRules: hasSixthRules(context) };
-  putAccount(store, withOwner(store, rules, issuanceOf(store, asset), issuer, digestOf));
+  putAccount(store, withOwner(store, behavioursOf(context), issuanceOf(store, asset), issuer, digestOf));
   const holders = [asset.issuer, issuer];
   dropApprovals(store, (op) => op.type === "asset.issuer" && op.code === asset.code && holders.includes(op.issuer));
 }
@@ -143,7 +135,7 @@ export function setIssuer(
   const { code, issuer, successor } = asset;
   if (issuer === op.issuer && successor === undefined) return { replayed: true, code, issuer };
   if (issuer === caller.publicKey || (issuer === op.issuer && isAdmin(caller))) {
-    const obstacle = hasFourthRules(context)
+    const obstacle = behavioursOf(context).enforcesGrants
       ? obstacleToHandingOn(store, caller, issuanceOf(store, asset), op.issuer)
       : undefined;
     if (obstacle !== undefined && !isAdmin(caller)) refuseHandingOn("issuer", obstacle);

@@ -1,8 +1,9 @@
 /** Decides which party an account id belongs to, also if it only looks like one of that party's. */
+import { behavioursOf } from "./behaviours.ts";
 import { IBAN_PREFIXES_MAX } from "./limits.ts";
 import type { Party } from "./operations.ts";
 import type { Account, Grant } from "./records.ts";
-import { hasSixthRules, RULES } from "./rules.ts";
+import { RULES } from "./rules.ts";
 
 const LOOK_ALIKES: Readonly<Record<string, string>> = { o: "0", i: "1", l: "1", s: "5", b: "8" };
 
@@ -72,7 +73,7 @@ export function grantsProblem(parties: readonly Party[], version: number = RULES
     .flatMap((party) => party.prefixes.map((prefix) => ({ party: party.name, prefix, folded: foldName(prefix) })))
     .sort((a, b) => Number(a.folded > b.folded) - Number(a.folded < b.folded));
   // Check digits keep an IBAN from passing for one of another country, so rules 6 let LT and IT stand side by side.
-  const knowsCountries = hasSixthRules({ version });
+  const knowsCountries = behavioursOf({ version }).knowsIbanCountries;
   const isForeign = (iban: string, other: string): boolean =>
     knowsCountries && isIbanPrefix(other) && iban.slice(0, 2) !== other.slice(0, 2);
   const plain = knowsCountries ? sorted.filter(({ prefix }) => !isIbanPrefix(prefix)) : sorted;

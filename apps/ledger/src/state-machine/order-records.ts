@@ -7,8 +7,8 @@
  * The store scatters its keys, so each new record costs a page. With groups, ten rising ids share that cost.
  */
 import type { AppReader, AppStore } from "narses/client";
+import { behavioursOf } from "./behaviours.ts";
 import type { Moment, Strict } from "./records.ts";
-import { hasSixthRules } from "./rules.ts";
 
 export interface OrderContent {
   readonly to: string;
@@ -38,8 +38,8 @@ const GROUP_LENGTH_MAX = 3_000;
 /** No field of an order may have a control character. */
 const SEPARATOR = "\t";
 
-export function layoutOf(rules: { readonly version: number }, strict: Strict | undefined): Layout {
-  const hasGroups = hasSixthRules(rules);
+export function layoutOf(context: { readonly version: number }, strict: Strict | undefined): Layout {
+  const hasGroups = behavioursOf(context).groupsOrders;
   return { hasGroups, hasOlderOrders: !hasGroups || strict?.hasOlderOrders === true };
 }
 

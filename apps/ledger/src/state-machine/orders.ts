@@ -4,6 +4,7 @@
  */
 import type { ApplyContext, OperationContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { requireAdmin, type Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { EqualOrders } from "./equal-orders.ts";
@@ -22,7 +23,6 @@ import {
 import { balanceOf, post, requireAmount } from "./posting.ts";
 import { putStrict, requireAsset, strictOf } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { hasFifthRules } from "./rules.ts";
 import { applyPosting, countPayment, requirePayee, requirePayer, type Posted } from "./transfers.ts";
 
 export interface StrictSet {
@@ -89,7 +89,8 @@ export function applyPayment(
   digestOf: PayloadDigest,
 ): Posted {
   const key = op.idempotencyKey;
-  const strict = hasFifthRules(context) && key.startsWith("import") ? strictOf(context.store) : undefined;
+  const strict =
+    behavioursOf(context).allowsStrictLedgers && key.startsWith("import") ? strictOf(context.store) : undefined;
   if (strict !== undefined && op.type === "transfer" && isOrderKey(key))
     return payOrder(op, caller, context, layoutOf(context, strict), digestOf);
   if (op.type === "transfer" && (op.unlessPaidSince ?? op.otherKey) !== undefined)

@@ -4,6 +4,7 @@
  */
 import { assertNever, type AppReader, type QueryContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
+import { behavioursOf } from "./behaviours.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { EqualOrders, type EqualOrder } from "./equal-orders.ts";
 import { audit, type AuditAnswer } from "./invariants.ts";
@@ -36,7 +37,7 @@ import {
   type Successor,
 } from "./records.ts";
 import { namedSettler } from "./reservations.ts";
-import { hasFifthRules, hasFourthRules, hasSixthRules, rulesIn } from "./rules.ts";
+import { rulesIn } from "./rules.ts";
 import { examineRun, type RunAnswer } from "./runs.ts";
 
 export interface Holding {
@@ -160,7 +161,7 @@ export type LedgerAnswer =
 
 function describeAccount(store: AppReader, id: string, version: number): AccountAnswer {
   const account = requireAccount(store, id, "id");
-  const party = hasSixthRules({ version }) ? partyKeyOf(store, account.owner)?.party : undefined;
+  const party = behavioursOf({ version }).hasPartyKeys ? partyKeyOf(store, account.owner)?.party : undefined;
   const codes = assetCodes(store).filter(
     (code) => account.balances[code] !== undefined || account.overdrafts[code] !== undefined,
   );
@@ -221,7 +222,9 @@ function describeReservation(store: AppReader, reservation: number, version: num
   const held = requireReservation(store, reservation);
   const { from, to, asset, minor, expires, reference, end } = held;
   const settler =
-    end === undefined && hasFourthRules({ version }) ? namedSettler(store, reservation, held) : held.settler;
+    end === undefined && behavioursOf({ version }).endsSettlersAtRecovery
+      ? namedSettler(store, reservation, held)
+      : held.settler;
   const { decimals } = requireAsset(store, asset);
   return {
     reservation,
@@ -268,7 +271,7 @@ function describeParty(store: AppReader, { folded: _, ...party }: Grant): PartyA
 
 /** Rules 5 must not read whether the ledger is strict here, because each read has a price. */
 const layoutIn = (store: AppReader, version: number): Layout =>
-  layoutOf({ version }, hasSixthRules({ version }) ? strictOf(store) : undefined);
+  layoutOf({ version }, behavioursOf({ version }).groupsOrders ? strictOf(store) : undefined);
 
 function equalOrder(
   store: AppReader,
@@ -308,14 +311,14 @@ export function answer(
     case "assets":
       return { assets: describeAssets(store) };
     case "member": {
-      const standing = hasSixthRules({ version }) ? standingOf(store, question.publicKey) : undefined;
+      const standing = behavioursOf({ version }).hasPartyKeys ? standingOf(store, question.publicKey) : undefined;
       return { member: memberOf(store, question.publicKey) ?? null, ...(standing !== undefined && { standing }) };
     }
     case "sum":
       return sum(store, question);
     case "summary": {
       const { members, accounts, transfers } = countersOf(store);
-      const since = hasFifthRules({ version }) ? strictOf(store) : undefined;
+      const since = behavioursOf({ version }).allowsStrictLedgers ? strictOf(store) : undefined;
       const strict = since && { seq: since.seq, time: since.time };
       return { members, accounts, transfers, assets: describeAssets(store), ...(strict !== undefined && { strict }) };
     }
@@ -332,7 +335,7 @@ export function answer(
     case "grants":
       return {
         parties: grantsOf(store).map((grant) => describeParty(store, grant)),
-        ...(hasFifthRules({ version }) && { revision: grantsRevision(store) }),
+        ...(behavioursOf({ version }).countsGrantRevisions && { revision: grantsRevision(store) }),
       };
     case "reservation":
       return describeReservation(store, question.reservation, version);

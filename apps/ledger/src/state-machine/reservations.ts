@@ -119,7 +119,7 @@ export function reserve(op: Reserve, caller: Caller, context: OperationContext, 
     ...terms,
     ...(settler !== undefined && { settler }),
     ...(reference !== undefined && { reference }),
-    ...(memo !== undefined && caller.hasFourthRules === true && { memo }),
+    ...(memo !== undefined && caller.behaviours.keepsReservationMemos && { memo }),
   });
   putReservationCount(store, reservation);
   context.schedule(timerOf(reservation), expires, { type: "reservation.due", reservation } satisfies ReservationDue);
@@ -154,7 +154,7 @@ export function namedSettler(
 function requireSettler(store: AppStore, caller: Caller, reservation: number): Reservation {
   const held = requireReservation(store, reservation);
   const settler =
-    (caller.hasFourthRules === true ? namedSettler(store, reservation, held) : held.settler) ??
+    (caller.behaviours.endsSettlersAtRecovery ? namedSettler(store, reservation, held) : held.settler) ??
     requireAccount(store, held.from, "from").owner;
   requireActive(caller);
   if (actsFor(store, caller, settler)) return held;

@@ -24,18 +24,10 @@ const KEY = "rules";
 
 export const rulesOf = (store: AppReader): Rules => (store.get(KEY) as Rules | undefined) ?? 1;
 
-/**
- * Returns whether rules 4 are in force. It asks the application version, because a further read of the state would
- * change the work of old operations, and with it which of them an old block has deferred.
- */
-export const hasFourthRules = ({ version }: { readonly version: number }): boolean => version >= 4;
-export const hasFifthRules = ({ version }: { readonly version: number }): boolean => version >= 5;
-export const hasSixthRules = ({ version }: { readonly version: number }): boolean => version >= 6;
-
 /** A genesis may name rules beyond the application version. Those after 3 then wait until it is raised. */
 export function rulesIn(context: { readonly store: AppReader; readonly version: number }): Rules {
   const rules = rulesOf(context.store);
-  return Math.min(rules, hasFourthRules(context) ? context.version : 3) as Rules;
+  return Math.min(rules, Math.max(context.version, 3)) as Rules;
 }
 
 export interface RulesSet {

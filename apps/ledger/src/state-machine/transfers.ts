@@ -60,7 +60,7 @@ export function requirePayee(store: AppStore, caller: Caller, id: string): Accou
       account: id,
     });
   requireNotClosed(account, "to");
-  if (caller.hasFourthRules === true) requireUndisputed(store, account);
+  if (caller.behaviours.refusesDisputedPayees) requireUndisputed(store, account);
   return account;
 }
 
