@@ -194,7 +194,10 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
       .description("write a plan with the safe steps to a new configuration, and show its effects"),
     { signs: true },
   )
-    .option("--upgrade", "adopt all that a new cluster has and this one can adopt; --set and --app-version win")
+    .option(
+      "--upgrade",
+      "adopt the current profile and the newest rules, as far as this cluster can; --set and --app-version take precedence",
+    )
     .option(
       "--member <FILE>",
       "member.json of a replica that joins, or that replaces the replica with the same id; may be repeated",
