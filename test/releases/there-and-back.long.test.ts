@@ -1,4 +1,7 @@
-/** Four parties take their ledger from release 0.6 to this one and back, while the real programs of 0.6 use it. */
+/**
+ * Four parties take their ledger from release 0.6 to this one and back, and then upgrade it for good. The real programs
+ * of 0.5 and 0.6 use it meanwhile.
+ */
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -27,7 +30,7 @@ async function statementAt(url: string): Promise<string[]> {
 }
 
 describe.runIf(hasHistory())("with the history of the repository", () => {
-  test("a ledger goes from 0.6 to this release and back under load, and no payment fails", async () => {
+  test("a ledger goes from 0.6 to this release, back, and on to rules 6 under load, and no payment fails", async () => {
     const cwd = temporaryDirectory();
     const old = install("0.6", join(cwd, "0.6"), true);
     const argv = (tree: string, line: string) => [join(tree, LEDGER), ...line.split(" ")];
@@ -51,7 +54,10 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
     await ledger("account create alice --asset EUR --opening 90000.00 --dir acme");
     await ledger("account create bob --dir birch");
 
-    const narses = await ledgerClientsOf(old);
+    const clients = {
+      five: await ledgerClientsOf(install("0.5", join(cwd, "0.5"), true)),
+      six: await ledgerClientsOf(old),
+    };
     const as = (party: string) => ({
       cluster: join(cwd, "founding/cluster.json"),
       key: join(cwd, party, "admin.key"),
@@ -60,14 +66,14 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
     const serve = `serve --dir birch --port ${ports.at(-1)}`;
     const url = `http://127.0.0.1:${ports.at(-1)}`;
     let gateway = await start(old, serve);
-    const mirror = await narses.followLedger({ ...as("cobalt"), dir: join(cwd, "mirror") });
+    const mirror = await clients.six.followLedger({ ...as("cobalt"), dir: join(cwd, "mirror") });
     onTestFinished(() => mirror.close());
     const paid: string[] = [];
     const failures: unknown[] = [];
     const done = new AbortController();
     onTestFinished(() => done.abort());
-    const payers = ["a", "b"].map(async (name) => {
-      const client = await narses.connect(as("acme"));
+    const payers = Object.entries(clients).map(async ([name, { connect }]) => {
+      const client = await connect(as("acme"));
       for (let i = 0; !done.signal.aborted; i++) {
         const payment = {
           type: "transfer",
@@ -85,11 +91,16 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
       }
       await client.close();
     });
-    const morePayments = (count = paid.length + 20) => until(() => paid.length >= count);
+    const morePayments = async () => {
+      const before = paid.length;
+      const paidBy = (name: string) => paid.slice(before).filter((key) => key.startsWith(name)).length;
+      await until(() => Object.keys(clients).every((name) => paidBy(name) >= 10));
+    };
 
     for (const [tree, isOld] of [
       [TODAY, false],
       [old, true],
+      [TODAY, false],
     ] as const) {
       for (const [id, party] of PARTIES.entries()) {
         await morePayments();
@@ -108,12 +119,18 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
       await gateway.kill("SIGTERM");
       gateway = await start(tree, serve);
     }
+    await mirror.close(); // A mirror of 0.6 cannot execute rules 6.
+    await ledger("cluster plan upgrade.json --upgrade --dir acme", TODAY);
+    for (const party of PARTIES.slice(0, 3))
+      await ledger(`cluster approve upgrade.json --home ${party} --client-key ${party}/admin.key`, TODAY);
+    expect(await ledger("approvals show --dir acme", TODAY)).toMatchObject({ rules: 6 });
+    await morePayments();
     done.abort();
     await Promise.all(payers);
 
     expect(failures).toEqual([]);
     await eventually(async () => expect(await statementAt(url)).toEqual(paid.toSorted()));
     expect(JSON.stringify(await ledger("account show bob --dir birch"))).toContain(`"${paid.length}.00"`);
-    await ledger("verify chain --dir delta");
+    await ledger("verify chain --dir delta", TODAY);
   }, 900_000);
 });
