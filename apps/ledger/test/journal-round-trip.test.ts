@@ -1,8 +1,10 @@
 /** Exports a ledger as a journal, checks it with hledger and imports it into a new ledger. All balances must match. */
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { readdirSync, readFileSync } from "node:fs";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { hasPrograms } from "../../../test/support/programs.ts";
+import { withConnection } from "../src/cli/connection.ts";
+import { readHistory } from "../src/hledger/history.ts";
 import { RunningBank } from "./running-bank.ts";
 
 const [old, fresh] = await Promise.all([RunningBank.start(), RunningBank.start()]);
@@ -73,6 +75,33 @@ it("the journal contains every movement, and replaces no file", async () => {
     transactions: 5 + REFERENCES.length,
   });
   expect(await old.ledger("journal", "export", journal)).toMatchObject({ exit: 2, code: "FILE_EXISTS" });
+});
+
+it("an export whose own disk is full asks no further replica, and leaves no state behind", async () => {
+  const full = Object.assign(new RangeError("no space left on device"), { code: "ENOSPC", syscall: "write" });
+  const { signal } = new AbortController();
+  const begin = vi.fn();
+  const flags = { dir: old.path("bank"), timeout: 120 };
+  const reading = withConnection(flags, { throwawayKey: true, signal }, async (connection) => {
+    const { seq: last, block: hash } = await connection.client.query({ type: "assets" });
+    const decimals = new Map(["EUR", "CZK"].map((code) => [code, 2]));
+    const onEntries = () => {
+      throw full;
+    };
+    const scratchPrefix = old.path("scratch-");
+    return readHistory(connection, begin, {
+      last,
+      hash,
+      decimals,
+      archive: undefined,
+      scratchPrefix,
+      signal,
+      onEntries,
+    });
+  });
+  await expect(reading).rejects.toBe(full);
+  expect(begin).toHaveBeenCalledOnce();
+  expect(readdirSync(old.path(".")).filter((name) => name.startsWith("scratch-"))).toEqual([]);
 });
 
 it.runIf(hasPrograms("hledger"))("hledger agrees with the ledger on every balance", async () => {
