@@ -59,11 +59,7 @@ export function addClusterOptions(
   options: { readonly signs: boolean; readonly reaches?: boolean },
 ): Command {
   command
-    .addOption(
-      new Option("--dir <DIR>", "directory created by `init`; provides the defaults for --cluster and --key").env(
-        "NARSES_DIR",
-      ),
-    )
+    .addOption(new Option("--dir <DIR>", "directory created by `init`, or a party's home").env("NARSES_DIR"))
     .option("--cluster <FILE>", "cluster file (default: DIR/cluster.json)");
   if (options.signs) {
     command

@@ -141,6 +141,7 @@ test("of two plans at once, each names the other, and the loser learns the winne
     /has lost: .*\n {2}parameters.pendingBundlesMax/,
   );
   await site.expectOutput(`cluster apply ${won.file} --dir @acme`, 4, /has already been applied/);
+  await site.expectOutput(`cluster apply ${won.id} --dir @acme`, 3, /is a plan's ID/);
   await site.expectOutput(`cluster apply ${lost.file} --dir @acme`, 4, /has lost: another change/);
 });
 

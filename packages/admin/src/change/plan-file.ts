@@ -90,7 +90,9 @@ export async function readPlan(file: string): Promise<Plan> {
   try {
     json = readJsonFile(file);
   } catch (error) {
-    throw invalid(error instanceof Error ? error.message : String(error));
+    if (!/^[0-9a-f]{64}$/i.test(file)) throw invalid(error instanceof Error ? error.message : String(error));
+    const problem = `${file} is a plan's ID, but the plan's file is needed here; \`cluster approve\` takes an ID`;
+    throw new AdminError("PLAN_INVALID", "invalid", problem, { file });
   }
   const parsed = (Object.hasOwn(json ?? {}, "steps") ? several : single).safeParse(json);
   if (!parsed.success) throw invalid(z.prettifyError(parsed.error));

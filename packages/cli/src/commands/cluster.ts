@@ -37,6 +37,7 @@ async function show(
   if (flags.save !== undefined) {
     const { saveClusterFile } = await import("../change/save-cluster-file.ts");
     saveClusterFile(flags.save, file, context.output);
+    context.output.note(`${flags.save} now has the cluster file up to epoch ${current.cluster.epoch}`);
   }
   const { cluster, start } = current;
   const { genesis: _, ...config } = cluster;

@@ -73,8 +73,9 @@ export function checkClientSignature(subject: string, membership: Membership, bu
   });
 }
 
-const NEWER_FILE = " (a newer file of the same cluster knows later epochs: `cluster show --save` writes one)";
+const NEWER_FILE =
+  "the cluster file does not know this epoch, so write a newer file with `cluster show --save` and try again";
 
 /** Formats a rejection by the codec. If the bytes belong to an unknown epoch, it suggests a newer cluster file. */
 export const describe = ({ code, detail }: Rejection): string =>
-  `${code}: ${detail}${code === "EPOCH_FOREIGN" ? NEWER_FILE : ""}`;
+  code === "EPOCH_FOREIGN" ? `${NEWER_FILE} (${code}: ${detail})` : `${code}: ${detail}`;
