@@ -133,6 +133,12 @@ describe("a successor whose NEW-VIEW is late", () => {
     expect(causesIn(b.tickAlone(30))).toEqual(["NEW_VIEW_LATE"]);
   });
 
+  test("is not skipped any more once its view has begun", () => {
+    const b = rotating();
+    enter(b, 1, [], 1);
+    expect(causesIn(ask(b, 2, 0, [PRIMARY, BACKUP]))).toEqual(["PEERS_AHEAD"]);
+  });
+
   test("has failed if it follows a failure", () => {
     const b = backup();
     executeTo(b, 1);
