@@ -20,15 +20,16 @@ function workplace() {
   const at = (name: string) => join(root, name);
   const attempt = async (line: string) => {
     let printed = "";
+    let result = "";
     const stream = { write: (text: string) => (printed += text) !== "" };
     const argv = line.split(" ").map((word) => word.replace(/^@/, `${root}/`));
     const exit = await runCommandLine(argv, {
-      stdout: stream,
+      stdout: { write: (text: string) => stream.write(text) && (result += text) !== "" },
       stderr: stream,
       env: {},
       signal: new AbortController().signal,
     });
-    return { exit, printed };
+    return { exit, printed, result };
   };
   const run = async (line: string, expected = 0) => {
     const { exit, printed } = await attempt(line);
@@ -83,15 +84,18 @@ test("a gateway gets Consul's permission error until two of four parties have gr
   await run("grants approve @grants.json --home @a --dir @a");
   const notice = /^pending: replica 0 approves the grants (\w+).*`narses-consul (.*)`.*: narses-consul (.*)$/m;
   const [, proposed = "none", show = "", approve = ""] = notice.exec((await attempt("status --dir @c")).printed) ?? [];
-  const asParty = (line: string, name: string) => run(`${line.replace("grants.json", "@grants.json")} --dir @${name}`);
-  expect((await asParty(show, "c")).split("\n")[0]).toContain(proposed);
+  const asParty = (line: string, name: string) => `${line.replace("grants.json", "@grants.json")} --dir @${name}`;
+  // On a busy machine, a note on the wait comes first, so only the standard output counts.
+  const shown = await attempt(asParty(show, "c"));
+  expect([shown.exit, shown.result.split("\n")[0]]).toEqual([0, expect.stringContaining(proposed)]);
   expect(await api.call("PUT", "kv/new/k", "v")).toMatchObject({
     status: 403,
     text: expect.stringMatching(/^Permission denied/),
   });
   const { status, json } = await api.call("PUT", "txn", [{ KV: { Verb: "delete", Key: "new/k" } }]);
   expect([status, json.Errors]).toEqual([409, [{ OpIndex: 0, What: "Permission denied" }]]);
-  for (const late of ["c", "d"]) expect(await asParty(`${approve} --home @${late}`, late)).toContain("are in force");
+  for (const late of ["c", "d"])
+    expect(await run(asParty(`${approve} --home @${late}`, late))).toContain("are in force");
   expect(await api.put("kv/new/k", "v")).toBe(true);
   expect(await run("grants show --dir @d")).toContain("the quota is 99999 bytes");
 });
