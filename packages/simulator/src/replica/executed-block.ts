@@ -33,8 +33,8 @@ export const resultLine = (ridFirst: number, results: readonly Uint8Array[]): st
   results.map((result, i) => `${ridFirst + i}:${resultText(result)}`).join(" ");
 
 /**
- * Decodes each block once, however many replicas execute it. Blocks arrive in order, because some replica executes slot
- * n before any executes slot n + 1.
+ * Decodes each block of the correct replicas once, however many execute it. Blocks arrive in order, because some correct
+ * replica executes slot n before any executes slot n + 1.
  */
 export class BlockReader {
   private readonly known = new Map<Digest, SimBlock>();

@@ -474,10 +474,15 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   }
 
   onBlock(node: ReplicaNode, block: Block, hash: Digest): void {
+    // A Byzantine replica may execute an operation that the others abandon. The reader must follow only their chain.
+    if (node.byzantine) {
+      this.counters.executedSlots++;
+      return;
+    }
     const read = this.reader.read(block, hash);
-    if (!node.byzantine) this.realClients?.history.executed(block.header.seq, read.results);
-    if (!node.byzantine) this.history?.onBlock(block.header);
-    if (!node.byzantine) this.visitors?.onBlock(read);
+    this.realClients?.history.executed(block.header.seq, read.results);
+    this.history?.onBlock(block.header);
+    this.visitors?.onBlock(read);
     this.onExecuted(node, read);
   }
 
