@@ -8,7 +8,11 @@ const RELATIVE_PATH = /"((?:\.{1,2}\/)*[\w-][\w./-]*\.\w+)"/g;
 /** The risks decide about these files. */
 const PRODUCT = /\/(?:src|bin)\/|(?:^|\/)(?:package\.json|README\.md)$/;
 
-export const isProse = (path: string): boolean => /\.(?:md|png|svg)$/.test(path);
+const isProse = (path: string): boolean => /\.(?:md|png|svg)$/.test(path);
+
+/** No code imports these files, so they can change the result only of the checks that read them. */
+export const standsAlone = (path: string): boolean =>
+  isProse(path) || path.endsWith(".long.test.ts") || path === "bench/figures.json";
 
 /** Returns the test files, and the helpers, samples and pages that they name by a relative path, to any depth. */
 function filesOf(tests: readonly string[], tree: Tree): ReadonlySet<string> {

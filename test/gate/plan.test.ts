@@ -149,6 +149,18 @@ test("--all is needed again after any change of code, but not after one of prose
   expect(repository.plan(ALL).selected).toHaveLength(4);
 });
 
+test("--all repeats only the mended check after a change of a long test, and none after new figures", async () => {
+  const repository = new Repository(FOUR);
+  const name = "e.long.test.ts";
+  repository.files.set(name, "").set("bench/figures.json", "").set("helper.ts", "");
+  repository.checks.push({ name, command: ["true"], tests: [name] });
+  await repository.gate(0, ALL);
+  repository.edit(name, "bench/figures.json");
+  expect(namesOf(repository.plan(ALL).selected)).toEqual([name]);
+  repository.edit("helper.ts");
+  expect(repository.plan(ALL).selected).toHaveLength(5);
+});
+
 test("the checks of the stored ports never run at once, and all of them run", async () => {
   const { checks, files } = new Repository(FOUR);
   const locking = checks.map((check) => ({ ...check, hasStoredPorts: check.name !== "core" }));

@@ -1,7 +1,7 @@
 /** Decides which checks a run has. It reads no clock and starts no process. */
 import type { Tree } from "./checkout.ts";
 import type { Check } from "./checks.ts";
-import { concerns, isProse } from "./inputs.ts";
+import { concerns, standsAlone } from "./inputs.ts";
 import type { Options } from "./options.ts";
 import type { Runs, Size } from "./record.ts";
 import type { Risk } from "./risks.ts";
@@ -44,10 +44,10 @@ const longestUnrunFirst = (a: Job, b: Job): number => a.date.localeCompare(b.dat
 function jobOf(check: Check, size: Size, { risks, tree, runs }: Facts, options: Options): Job & { isDue: boolean } {
   const isConcerned = concerns(check, risks, tree);
   const concerning = tree.paths.filter(isConcerned);
-  // A release needs every check on its own code, so only prose that the check does not read may differ.
+  // A release needs every check on its own code, so only files that the check cannot read may differ.
   const inputs = {
     small: tree.hash(concerning),
-    full: tree.hash([...tree.paths.filter((path) => !isProse(path)), ...concerning]),
+    full: tree.hash([...tree.paths.filter((path) => !standsAlone(path)), ...concerning]),
   };
   const last = runs.of(check.name, size);
   const seconds = (last ?? runs.of(check.name, "small"))?.seconds ?? UNMEASURED_SECONDS;
