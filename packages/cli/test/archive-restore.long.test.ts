@@ -90,6 +90,6 @@ test("the home of a replica that was removed while it was down gives its blocks 
   await site.expectOutput("start --home @old/replica-3 --app @app.mjs", 3, /has been removed.* --restore/);
   expect(firstHeld()).not.toContain(1);
 
-  await site.expectOutput("archive @old/replica-3 --restore", 0, /replica 2 has taken \d+ blocks, and lacks none/);
+  await site.expectOutput("archive @old/replica-3 --restore", 0, /replica 2 has taken [\d,]+ blocks, and lacks none/);
   expect(firstHeld()).toEqual([1, 1, 1]);
 });
