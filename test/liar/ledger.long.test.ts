@@ -1,7 +1,8 @@
 /** Runs the ledger's commands, its routes and the explorer's checks against a founder that lies. */
+import { writeFileSync } from "node:fs";
 import { hasher } from "@narses/crypto";
 import { createLedger } from "@narses/ledger";
-import { codecOf, type Application } from "narses";
+import { codecOf, createKeyFile, toHex, type Application } from "narses";
 import type { Digest } from "narses";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { proveBlock, provenOutcome, proveResults, toBase64, toBytes } from "../../apps/ledger/explorer/proofs.ts";
@@ -30,10 +31,8 @@ async function collect<T>(items: AsyncIterable<T>): Promise<readonly T[]> {
   return all;
 }
 
-const site = new GrownCluster();
-let scene: Scene;
-beforeAll(async () => {
-  const settings = Object.entries(PARAMETERS).map(([name, value]) => `--set ${name}=${value}`);
+async function growLedger(site: GrownCluster, ...flags: readonly string[]): Promise<void> {
+  const settings = [...flags, ...Object.entries(PARAMETERS).map(([name, value]) => `--set ${name}=${value}`)];
   await ledger(site, `init @old --replicas 1 --base-port ${await site.port()} --asset EUR:2 ${settings.join(" ")}`);
   await site.grow(app, async (client, amount) => {
     await client.submit({ type: "account.create", id: "alice", opening: [{ asset: "EUR", amount: "100.00" }] });
@@ -41,12 +40,43 @@ beforeAll(async () => {
     await client.submit(payment(amount));
     await client.query({ type: "summary" });
   });
+}
+
+const site = new GrownCluster();
+let scene: Scene;
+beforeAll(async () => {
+  await growLedger(site);
   scene = { site, app, url: await site.serve(runCommandLine) };
 });
 afterAll(() => site.close());
 
 describe.each(Object.entries(LEDGER_READERS))("%s", (_name, [calls, check]) => {
   test.each(LIES)("is not deceived by %s", (lie) => site.deceive(lie, calls.split(" "), () => check(scene)));
+});
+
+describe("a ledger with rules 6 and a manager", () => {
+  const managed = new GrownCluster();
+  const newKey = (file: string) => createKeyFile(managed.path(file), { kind: "client" }).publicKey;
+  const change = (flag: string) => ledger(managed, `key change ${flag} --key @manager.key`);
+  let keys = 0;
+  beforeAll(async () => {
+    await growLedger(managed, "--rules 6");
+    // The party's name is the true amount, so the liar changes it wherever it appears.
+    const party = { name: TRUE, keys: [toHex(managed.client.publicKey)], prefixes: [], accountsMax: 2 };
+    const parties = [{ ...party, manager: newKey("manager.key") }];
+    writeFileSync(managed.path("grants.json"), JSON.stringify({ parties }));
+    await ledger(managed, "grants approve @grants.json");
+  });
+  afterAll(() => managed.close());
+
+  test.each(LIES)("`key change` is not deceived by %s", (lie) =>
+    managed.deceive(lie, ["reply"], async () => {
+      const file = `new-${keys++}.key`;
+      const publicKey = newKey(file);
+      expect(await change(`--add @${file}`)).toMatchObject({ party: TRUE, replayed: false });
+      expect(await change(`--remove ${publicKey}`)).toMatchObject({ party: TRUE, replayed: false, warnings: [] });
+    }),
+  );
 });
 
 // The liar changes a balance in a result, which neither a statement nor a journal shows. So their cases above would
