@@ -150,7 +150,7 @@ export const HOLDERS: Readonly<Record<string, () => Filled | Promise<Filled>>> =
       const { value } = codec.decodeToClient(frame.slice()) as { readonly value: { readonly reply: Reply } };
       const tally = createTally();
       const outcome = { ...value.reply.outcome, body: { ...reply.outcome.body, block: hexOf(index) } };
-      tally.votes.set(replicaId(0), { reply: { ...value.reply, outcome }, claim: "" } as never);
+      tally.votes.set(replicaId(0), { reply: { ...value.reply, outcome }, replyKey: "" } as never);
       findQuorum(tally, "", membership as never, verified, nothing);
     });
     return [verified, 1_024 * verified.size];
