@@ -51,7 +51,7 @@ function describeSource({ runs, version, commit, processor }: Part, usual: Envir
   const machine = (processor ?? usual.processor) === usual.processor ? "" : `, with the processor ${processor}`;
   const code = `version ${version}${commit === undefined ? "" : `, on commit ${commit}`}${machine}`;
   if (runs === 1) return `These figures come from one run of ${code}.`;
-  return `Each figure is the median of ${runs} runs of ${code}, with their range.`;
+  return `Each figure is the median of ${runs} runs of ${code}. The brackets give their range.`;
 }
 
 /** The README shows a minimal application and a real one. It leaves the notes and the commits to the manual. */
