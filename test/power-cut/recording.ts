@@ -16,7 +16,7 @@ export interface Tools {
 export async function buildTools(directory: string): Promise<Tools> {
   const recorder = join(directory, "recorder.so");
   const source = fileURLToPath(new URL("recorder.c", import.meta.url));
-  execFileSync("cc", ["-shared", "-fPIC", "-O1", "-U_FORTIFY_SOURCE", "-o", recorder, source, "-ldl"]);
+  execFileSync("cc", ["-std=gnu23", "-shared", "-fPIC", "-O1", "-U_FORTIFY_SOURCE", "-o", recorder, source, "-ldl"]);
   return { recorder, program: await bundleProgram(new URL("programs/main.ts", import.meta.url)) };
 }
 

@@ -4,14 +4,12 @@
 This is the reference verifier for the page "Proof formats" of the Narses manual. Its sections follow those of that
 page, and each call of `check` has the label of its check there. It shares no code with Narses, and uses no network.
 
-It needs Python 3.11 and two libraries, which `requirements.txt` beside it names. Run it with `--help`, or import it:
+It needs Python 3.15 and two libraries, which `requirements.txt` beside it names. Run it with `--help`, or import it:
 
     cluster = read_cluster(Path("cluster.json"))
     facts = verify_receipt(cluster, receipt_bytes)  # This raises Refusal if a check fails.
     print(facts["operation"], facts["result"])
 """
-
-from __future__ import annotations
 
 import argparse
 import base64
@@ -30,7 +28,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from functools import lru_cache
 from pathlib import Path
-from typing import Any, NoReturn, TypeAlias
+from typing import Any, NoReturn
 
 import msgpack
 from nacl.bindings import crypto_core_ed25519_is_valid_point
@@ -38,9 +36,9 @@ from nacl.exceptions import BadSignatureError
 from nacl.signing import VerifyKey
 
 # Decoded JSON or MessagePack. Its shape is unknown until a check has passed.
-Value: TypeAlias = Any
+type Value = Any
 # What an input proves, in the form of the field `proves` of the test vectors.
-Facts: TypeAlias = dict[str, Any]
+type Facts = dict[str, Any]
 
 # ---- Notation ----
 

@@ -80,7 +80,7 @@ describe.runIf(hasPrograms("kube-apiserver", "openssl"))("kube-apiserver", () =>
     // A compaction between two pages would expire the list, and a client then starts again.
     const pages = await eventually(async () => {
       const found = [];
-      for (let next: string | undefined = ""; next !== undefined; ) {
+      for (let next: string | undefined = ""; next !== undefined;) {
         const { status, body } = await api.call("GET", `${MAPS}?limit=4&continue=${next}`);
         expect(status).toBe(200);
         found.push(body.items ?? []);

@@ -30,7 +30,7 @@ impl Table {
     pub fn add_multiple(&self, scalar: &Scalar, sum: &mut EdwardsPoint) {
         // A scalar is below 2^253, so its last digit leaves no carry.
         let mut carry = 0;
-        for (row, byte) in self.0.chunks_exact(ROW).zip(scalar.as_bytes()) {
+        for (row, byte) in self.0.as_chunks::<ROW>().0.iter().zip(scalar.as_bytes()) {
             let digit = usize::from(*byte) + carry;
             carry = usize::from(digit > ROW);
             match digit {
