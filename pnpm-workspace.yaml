@@ -2,11 +2,13 @@ packages: [packages/*, apps/*, test, bench]
 verifyDepsBeforeRun: install
 engineStrict: true
 strictPeerDependencies: true
-confirmModulesPurge: false
 pmOnFail: ignore
 # No dependency needs its install script: the native ones ship prebuilt binaries in their tarballs.
 allowBuilds: { esbuild: false, msgpackr-extract: false, classic-level: false, protobufjs: false }
-# The newest releases of these need Node 22.
-overrides: { p-retry: 7.1.1, strip-json-comments: 5.0.3 }
-# Where recheck has no native build, it uses JavaScript instead of Java.
-ignoredOptionalDependencies: [recheck-jar]
+overrides:
+  # Where recheck has no native build, it uses JavaScript instead of Java.
+  "recheck-jar:optional": "-"
+  # Tracing also accepts version 2 of the OpenTelemetry SDK, so the workspace has it beside version 3.
+  "@opentelemetry/*@2>@opentelemetry/api:peer": "^1.3.0"
+  # The manual has no use for the search box of DocSearch, which VitePress brings along.
+  "@docsearch/react>@types/react:peer": "*"

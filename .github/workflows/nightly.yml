@@ -9,5 +9,4 @@ jobs:
   all:
     uses: ./.github/workflows/gate.yml
     with:
-      node: 24
       arguments: --all --fresh

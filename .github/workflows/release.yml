@@ -13,13 +13,13 @@ jobs:
         system: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
     runs-on: ${{ matrix.system }}
     # The addon needs at least the glibc that built it, so Linux builds it on an older system than the runner's.
-    container: ${{ startsWith(matrix.system, 'ubuntu') && 'rust:1-bookworm' || '' }}
+    container: ${{ startsWith(matrix.system, 'ubuntu') && 'rust:1.100-bookworm' || '' }}
     steps:
       - uses: actions/checkout@v4
         with: { persist-credentials: false }
       - uses: actions/setup-node@v4
-        with: { node-version: 24 }
-      - run: npx --yes pnpm@10.34.8 install --frozen-lockfile
+        with: { node-version: 26 }
+      - run: npx --yes pnpm@12.31.0 install --frozen-lockfile
       - run: npm run addon
       - run: npx vitest run packages/crypto
         env: { NARSES_ADDON: required }
@@ -32,13 +32,13 @@ jobs:
       - uses: actions/checkout@v4
         with: { persist-credentials: false }
       - uses: actions/setup-node@v4
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - uses: actions/setup-go@v5
-        with: { go-version: stable, cache: false }
+        with: { go-version: "1.27", cache: false }
       - uses: actions/download-artifact@v4
         with: { pattern: addon-*, merge-multiple: true, path: packages/crypto/addon/built }
-      - run: npx --yes pnpm@10.34.8 install --frozen-lockfile
-      - run: npx --yes pnpm@10.34.8 pack --pack-destination artifacts
+      - run: npx --yes pnpm@12.31.0 install --frozen-lockfile
+      - run: npx --yes pnpm@12.31.0 pack --pack-destination artifacts
       - run: cp dist/bundled.cdx.json artifacts
       - name: Scan the bundled packages and the addon's crates
         run: >-

@@ -4,7 +4,7 @@
 import { parseClusterFile } from "@narses/client";
 import { DEFAULT_PARAMETERS, NarsesError, type ClusterConfig } from "@narses/core";
 import { parseCluster } from "@narses/host";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { testCluster } from "../../packages/execution/test/support/cluster.ts";
 
@@ -65,9 +65,9 @@ const files = fc
     return JSON.stringify(cluster);
   });
 
-it("the client's reader and the replica's agree", () => {
+it("the client's reader and the replica's agree", async () => {
   let read = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(files, (text) => {
       const mine = outcome(() => parseClusterFile(text));
       if (mine !== "refused") read++;

@@ -14,11 +14,12 @@ import { eventually, until } from "../support/wait.ts";
 const BIN = fileURLToPath(new URL("../../packages/narses/bin/narses.js", import.meta.url));
 const zodOf = (release: string) =>
   realpathSync(fileURLToPath(new URL(`../node_modules/zod-${release}`, import.meta.url)));
+/** Three parties have upgraded Narses but not yet Node, and their replicas must keep working. */
 const PARTIES = [
   { node: process.execPath, zod: ZOD, target: "es2022", env: { TZ: "UTC", LC_ALL: "en_US.UTF-8" } },
   { node: "node-22", zod: zodOf("4.3"), target: "es2020", env: { TZ: "Asia/Kolkata", LC_ALL: "sv_SE.UTF-8" } },
   { node: "node-24", zod: zodOf("4.5"), target: "esnext", env: { TZ: "America/Lima", LC_ALL: "tr_TR.UTF-8" } },
-  { node: "node-22", zod: ZOD, target: "es2017", env: { TZ: "Pacific/Apia", LC_ALL: "de_DE.UTF-8" } },
+  { node: "node-20", zod: ZOD, target: "es2017", env: { TZ: "Pacific/Apia", LC_ALL: "de_DE.UTF-8" } },
 ] as const;
 
 /** The releases of zod disagree on `note` and `at`, and the compiler settings on the order of the fields of `Entry`. */
@@ -50,7 +51,7 @@ const REQUESTS = [
 ];
 const longList = (length: number) => ({ type: "place", orders: [{ lines: Array.from({ length }, () => ({})) }] });
 
-test.skipIf(!hasPrograms("node-22", "node-24"))(
+test.skipIf(!hasPrograms("node-20", "node-22", "node-24"))(
   "four different parties run one chain through three versions",
   async () => {
     const root = temporaryDirectory();

@@ -1,10 +1,9 @@
 /** A Vitest runner that stays alive, and runs a test file for each request of `trials.ts`. The sources load only once. */
 import { connect } from "node:net";
 import { createInterface } from "node:readline";
-import { startTests, type Task, type Test } from "@vitest/runner";
-import { getTasks, getTestName, getTests } from "@vitest/runner/utils";
-import fc from "fast-check";
-import { TestRunner, vi } from "vitest";
+import * as fc from "fast-check";
+import { TestRunner, vi, type RunnerTask as Task, type RunnerTestCase as Test } from "vitest";
+import { startTests } from "vitest/internal/browser";
 import { Probe, PROBE_GLOBAL } from "./probe.ts";
 
 export interface Trial {
@@ -35,8 +34,15 @@ fc.configureGlobal({ seed: 1, endOnFailure: true });
 
 const hasFailed = (task: Task): boolean => task.result?.state === "fail" && task.result.errors !== undefined;
 
+const tasksOf = (tasks: readonly Task[]): Task[] =>
+  tasks.flatMap((task) => (task.type === "test" ? [task] : [task, ...tasksOf(task.tasks)]));
+
+const testsOf = (files: readonly Task[]): Test[] => tasksOf(files).filter((task) => task.type === "test");
+
+const titleOf = ({ suite, name }: Task): string => (suite === undefined ? name : `${titleOf(suite)} ${name}`);
+
 const hasTitle = (test: Test, title: string): boolean =>
-  title.split(/%[si]/).every((part) => getTestName(test, " ").includes(part));
+  title.split(/%[si]/).every((part) => titleOf(test).includes(part));
 
 export default class TrialRunner extends TestRunner {
   #isServing = false;
@@ -85,7 +91,7 @@ export default class TrialRunner extends TestRunner {
     this.#reachedOutside = new Set();
     Object.assign(probe, { active: mutant, reached: this.#reachedOutside, calls: 0, callsLeft: callsMax });
     const onCollected = (files: Task[]): void => {
-      for (const [i, test] of getTests(files).entries()) {
+      for (const [i, test] of testsOf(files).entries()) {
         const isNamed = titles.length === 0 || titles.some((title) => hasTitle(test, title));
         if (!isNamed || chosen?.includes(i) === false) test.mode = "skip";
       }
@@ -94,8 +100,8 @@ export default class TrialRunner extends TestRunner {
     Object.assign(probe, { active: undefined, callsLeft: Infinity });
     vi.useRealTimers().restoreAllMocks();
 
-    const tests = getTests(files);
-    const failed = getTasks(files).find(hasFailed);
+    const tests = testsOf(files);
+    const failed = tasksOf(files).find(hasFailed);
     const text = `${failed?.name}: ${failed?.result?.errors?.[0]?.message.slice(0, 200)}`;
     return {
       ...(failed !== undefined && { failure: { test: tests.indexOf(failed as Test), text } }),

@@ -5,7 +5,7 @@ import { packedTarball } from "./tarball.ts";
 import { expectThreeUses } from "./tools.ts";
 
 test.each([
-  ["pnpm@10.34.8", "pnpm"],
+  ["pnpm@12.31.0", "pnpm"],
   ["yarn@1.22.22", "yarn"],
   ["@yarnpkg/cli-dist@4.19.0", "yarn"],
 ])("the README's three uses work with %s", async (release, manager) => {

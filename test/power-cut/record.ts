@@ -37,7 +37,7 @@ export type Acknowledged = <Value>(name: string) => readonly Value[];
 export function readRecord(file: string): readonly Entry[] {
   const bytes = readFileSync(file);
   const entries: Entry[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const kind = KINDS[bytes.readUInt16LE(at)];
     if (kind === undefined) throw new RangeError(`${file} has an unknown entry at byte ${at}`);
     const dataAt = at + HEADER_BYTES + bytes.readUInt16LE(at + 2);

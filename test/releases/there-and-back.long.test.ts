@@ -20,7 +20,7 @@ const timeouts = { connectMs: 120_000, operationMs: 120_000 };
 
 async function statementAt(url: string): Promise<string[]> {
   const keys: string[] = [];
-  for (let query = ""; ; ) {
+  for (let query = ""; ;) {
     const response = await fetch(`${url}/api/v1/accounts/bob/statement?limit=200${query}`);
     const page = (await response.json()) as { movements: { idempotencyKey: string }[]; before?: string };
     keys.push(...page.movements.map(({ idempotencyKey }) => idempotencyKey));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatForPeople, formatMinor, MINOR_MAX, parseAmount } from "../src/amount.ts";
 
@@ -52,8 +52,8 @@ describe("parseAmount", () => {
     expect(parseAmount("0", 2, { zeroAllowed: true })).toEqual({ ok: true, minor: 0n });
   });
 
-  it("is the inverse of formatMinor over the whole range", () => {
-    fc.assert(
+  it("is the inverse of formatMinor over the whole range", async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 1n, max: MINOR_MAX }), fc.integer({ min: 0, max: 8 }), (minor, decimals) => {
         expect(parseAmount(formatMinor(minor, decimals), decimals)).toEqual({ ok: true, minor });
       }),

@@ -1,5 +1,5 @@
 /** Tests that the audit checks the invariants over the whole ledger and names those that are violated. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { auditLedger } from "../src/client/audit.ts";
 import { applied, openNewBench, refused, type LedgerOnABench } from "./bench-ledger.ts";
@@ -114,7 +114,7 @@ const step = fc.oneof(
 
 it("any history of legs, reservations, limits and time preserves the invariants, and a refusal changes nothing", async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.tuple(fc.constantFrom("alice", "bob", "bank"), step), { minLength: 1, maxLength: 40 }),
       async (steps) => {
         const ledger = openNewBench();

@@ -156,7 +156,7 @@ export class LedgerOnABench {
   /** Sum over all accounts, issuance accounts included. */
   sum(asset: string): string {
     let total = 0n;
-    for (let offset = 0; ; ) {
+    for (let offset = 0; ;) {
       const part = this.ask({ type: "sum", asset, offset, limit: 100 }) as {
         minor: string;
         counted: number;

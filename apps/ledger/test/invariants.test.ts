@@ -2,7 +2,7 @@
  * Property tests over random histories. Money is conserved, no account exceeds its overdraft limit, an idempotency key
  * applies once, and a refusal changes nothing.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { GENESIS, LedgerOnABench } from "./bench-ledger.ts";
 
@@ -47,8 +47,8 @@ const accountsIn = (ledger: LedgerOnABench): Stored[] =>
   [...ledger.state].filter(([key]) => key.startsWith("account/")).map(([, value]) => value as Stored);
 
 describe("any history", () => {
-  it("keeps the sum of every asset at zero and every customer within the largest limit it was granted", () => {
-    fc.assert(
+  it("keeps the sum of every asset at zero and every customer within the largest limit it was granted", async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         const ledger = new LedgerOnABench(GENESIS);
         const floor = new Map<string, bigint>(); // the largest limit ever granted, per account and asset
@@ -72,12 +72,12 @@ describe("any history", () => {
     );
   });
 
-  it("submitted twice gives the same state as submitted once", () => {
+  it("submitted twice gives the same state as submitted once", async () => {
     const payments = fc.array(fc.record({ from: fc.constantFrom("a", "b"), cents: fc.integer({ min: 1, max: 900 }) }), {
       minLength: 1,
       maxLength: 25,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(payments, fc.array(fc.nat(), { minLength: 1, maxLength: 50 }), (list, order) => {
         const ops = list.map((p, i) => ({
           type: "transfer",
@@ -108,8 +108,8 @@ describe("any history", () => {
     );
   });
 
-  it("gives the same state and the same results on two replicas", () => {
-    fc.assert(
+  it("gives the same state and the same results on two replicas", async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         const one = new LedgerOnABench(GENESIS);
         const two = new LedgerOnABench(GENESIS);

@@ -1,5 +1,5 @@
 /** A sum that is read page by page, between payments, is corrected to the sum of one moment. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ReadPage } from "../src/client/pages.ts";
 import type { LedgerBlock } from "../src/postings/block.ts";
@@ -10,13 +10,13 @@ const account = fc.integer({ min: 0, max: 6 });
 const payment = fc.tuple(account, account, fc.integer({ min: 1, max: 9 }));
 const payments = fc.array(payment, { maxLength: 4 });
 
-test("the correction removes exactly what the payments between the pages have caused", () => {
+test("the correction removes exactly what the payments between the pages have caused", async () => {
   let uncorrected = 0;
   const history = fc.tuple(
     fc.shuffledSubarray([0, 2, 4], { minLength: 3 }),
     fc.array(payments, { minLength: 4, maxLength: 4 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(history, fc.integer({ min: -1, max: 1 }), ([offsets, gaps], forged) => {
       const balances = [forged, 0, 0, 0, 0, 0, 0];
       const pages: ReadPage<number>[] = [];

@@ -101,7 +101,7 @@ export async function transfer(
     const before = cluster.member(joiner).state.checkpoints.at(-1);
     const status = (): ReturnType<ReturnType<WholeCluster["member"]>["core"]["status"]> =>
       cluster.member(joiner).core.status();
-    for (let ticks = 0; status().lastTransfer === null && ticks < TICKS_MAX; ) {
+    for (let ticks = 0; status().lastTransfer === null && ticks < TICKS_MAX;) {
       if (!cluster.isQuiet) await cluster.step();
       else {
         ticks++;

@@ -73,7 +73,7 @@ function resolver({ hostname, port }: URL): Submit {
 async function waker(call: Call): Promise<Submit> {
   const rounds = new Map<number, { left: number; done(): void }>();
   const watch = async (first: string): Promise<void> => {
-    for (let [index, seen] = [first, 0]; ; ) {
+    for (let [index, seen] = [first, 0]; ;) {
       const answer = await call("GET", `kv/watched?raw&index=${index}&wait=10m`);
       index = answer.index;
       while (seen < Number(answer.body)) {
@@ -115,7 +115,7 @@ export async function consulClients(
     ),
   );
   // Consul's agent may list the services a moment later.
-  for (let listed = { index: "0", body: "[]" }; (JSON.parse(listed.body) as unknown[]).length < INSTANCES; )
+  for (let listed = { index: "0", body: "[]" }; (JSON.parse(listed.body) as unknown[]).length < INSTANCES;)
     listed = await call("GET", `catalog/service/web?index=${listed.index}`);
   const dns = new URL((await selfOf(call)).DebugConfig.DNSAddrs[0] ?? "");
   let turn = 0;

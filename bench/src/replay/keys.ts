@@ -54,7 +54,7 @@ async function compare(
 async function warmUp(store: Stepper, keys: number): Promise<void> {
   const written = async (): Promise<number> => (await store.replica.call<Probed>("sample")).writtenBytes;
   const goal = (await written()) + keys * WARM_UP_BYTES_PER_KEY;
-  for (let seed = -1; (await written()) < goal && -seed < keys; )
+  for (let seed = -1; (await written()) < goal && -seed < keys;)
     await store.submit(Array.from({ length: UPDATES_PER_SLOT }, () => randomBelow(keys, seed--)));
 }
 

@@ -51,7 +51,7 @@ export async function inLockStep(
   };
   const [leader, ...followers] = solos;
   try {
-    for (let next = first; next < end && leader !== undefined; ) {
+    for (let next = first; next < end && leader !== undefined;) {
       const slots: (readonly unknown[])[] = [];
       await turn(leader, async () => {
         for (

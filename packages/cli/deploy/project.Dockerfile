@@ -1,5 +1,5 @@
 # The image of a project that has `narses` among its dependencies. Build it with the project as the context.
-FROM node:24-slim
+FROM node:26-slim
 WORKDIR /app
 # Only named files are copied, so that no secret reaches the image by accident.
 COPY package.json package-lock.json ./

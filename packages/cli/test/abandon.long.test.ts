@@ -142,7 +142,7 @@ test("an operation that two replicas answered cannot be abandoned after one of t
 /** This gives the results of `FAST` on a machine that is too slow for the time limit. */
 const SLOWER: StateMachine = {
   apply(operation) {
-    if (operation === "spin") for (const end = performance.now() + 1_200; performance.now() < end; );
+    if (operation === "spin") for (const end = performance.now() + 1_200; performance.now() < end;);
     return "done";
   },
 };

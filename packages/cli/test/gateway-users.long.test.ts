@@ -84,7 +84,7 @@ test.each([0, 600_000])(
     // The first gateway has the events in memory, and the second reads them from the replica.
     for (const at of [gateway, await site.serve("--forward-only")]) {
       const read: unknown[] = [];
-      for (let page = start; read.length < 100 || page.more; ) {
+      for (let page = start; read.length < 100 || page.more;) {
         page = await ask(at, `/events?after=${page.next}&limit=7`);
         expect(page.events.length).toBeLessThanOrEqual(7);
         read.push(...page.events.map(({ event }) => event));

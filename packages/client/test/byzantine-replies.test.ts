@@ -10,7 +10,7 @@ import {
 } from "@narses/core";
 import { hasher, merklePath, merkleRoot } from "@narses/crypto";
 import { encodeResult, resultLeaf } from "@narses/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { verifyReceipt } from "../src/verify/receipt.ts";
 import { keyOf, leaves, type FakeCluster, type Forgery } from "./support/fake-cluster.ts";
@@ -121,7 +121,7 @@ describe("with any f replicas sending any forged replies", () => {
       }),
     );
     await fc.assert(
-      fc.asyncProperty(byzantineSets, async ({ n, who, what }) => {
+      fc.property(byzantineSets, async ({ n, who, what }) => {
         const { cluster, client } = await open({ n });
         who.forEach((replica, i) => cluster.forgeries.set(replica, FORGERIES[what[i] ?? ""]?.[0] ?? ownBlock));
         const { result, receipt, block } = await client.submit("truth");

@@ -20,7 +20,7 @@ import {
   type ViewChange,
   type Vote,
 } from "@narses/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { verifyEvidence } from "../src/verify/evidence.ts";
 import { FakeCluster, keyOf } from "./support/fake-cluster.ts";
@@ -206,10 +206,10 @@ describe("an attempt to frame a replica proves nothing", () => {
     expect(verdict((framing[name] as () => Uint8Array)())).toBe("EVIDENCE_INVALID");
   });
 
-  it("flipping any single bit makes the evidence invalid", () => {
+  it("flipping any single bit makes the evidence invalid", async () => {
     const good = pair(votes(2, [vote()]), votes(2, [vote({ digest: B })]));
     const before = verdict(good);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(good.length - 1), fc.nat(7), (at, bit) => {
         const bytes = good.slice();
         bytes[at] = (bytes[at] ?? 0) ^ (1 << bit);

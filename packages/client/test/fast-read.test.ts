@@ -4,7 +4,7 @@
 import { quorums, replicaId, type ReplicaId } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { decodePayload, encodeResult } from "@narses/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { findAgreed, parseVote, type FastVote } from "../src/reads/fast-read.ts";
 import type { FakeClusterOptions } from "./support/fake-cluster.ts";
@@ -281,8 +281,8 @@ function isLinearizable({ values, steps }: History, valueOnly: boolean): boolean
 }
 
 describe("linearizability of fast reads", () => {
-  it("holds with replicas at different slots, recurring values and one Byzantine replica", () => {
-    fc.assert(
+  it("holds with replicas at different slots, recurring values and one Byzantine replica", async () => {
+    await fc.assert(
       fc.property(histories, (history) => isLinearizable(history, false)),
       { numRuns: 3_000 },
     );

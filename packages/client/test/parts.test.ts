@@ -9,7 +9,7 @@ import {
   type BlockHeader,
   type Operation,
 } from "@narses/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { LatencyEstimate, retransmitDelayMs, seededRandom } from "../src/submit/backoff.ts";
 import { CERTIFIED_BLOCKS_MAX, createBlockRegistry, recordCertifiedBlock } from "../src/submit/block-registry.ts";
@@ -86,12 +86,12 @@ describe("request ids", () => {
     expect([ids.ackLow, ids.outstanding]).toEqual([6, 0]);
   });
 
-  it("acknowledge exactly the longest answered prefix, in any order of answers", () => {
+  it("acknowledge exactly the longest answered prefix, in any order of answers", async () => {
     const runs = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 12 });
-    fc.assert(
-      fc.property(runs, fc.infiniteStream(fc.nat()), (lengths, order) => {
+    await fc.assert(
+      fc.property(runs, fc.iterator(fc.nat(), { minLength: Infinity }), (lengths, order) => {
         const ids = new SessionIds();
-        const ranges = lengths.map((count) => ({ first: ids.take(count), count, key: order.next().value }));
+        const ranges = lengths.map((count) => ({ first: ids.take(count), count, key: order.next().value ?? 0 }));
         const answered = new Set<number>();
         for (const { first, count } of [...ranges].sort((a, b) => a.key - b.key)) {
           ids.answered(first, count);
@@ -159,9 +159,9 @@ describe("a bounded map", () => {
 });
 
 describe("splitting operations into bundles", () => {
-  it("keeps order, fills each bundle, exceeds no cap", () => {
+  it("keeps order, fills each bundle, exceeds no cap", async () => {
     const sizes = fc.array(fc.nat(60), { maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, fc.integer({ min: 1, max: 8 }), (bytes, operationsMax) => {
         const operations = bytes.map(operation);
         const bundleBytesMax = BUNDLE_OVERHEAD_BYTES + 200;

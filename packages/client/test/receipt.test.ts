@@ -12,7 +12,7 @@ import {
   type Signed,
 } from "@narses/core";
 import { encodeResult } from "@narses/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
 import { encodeReceipt, verifyReceipt, verifyReceiptBytes } from "../src/verify/receipt.ts";
 import { FakeCluster, clusterConfig, keyOf } from "./support/fake-cluster.ts";
@@ -168,9 +168,9 @@ describe("a tampered receipt is refused:", () => {
     expect(failedCheck(() => verifyReceipt({ ...receipt, ...change() }, cluster.config))).toBe(check);
   });
 
-  it("any flipped bit, unless it only selects another operation of the same bundle", () => {
+  it("any flipped bit, unless it only selects another operation of the same bundle", async () => {
     const honest = verifyReceiptBytes(bytes, cluster.config);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.integer({ min: 0, max: 7 }), (at, bit) => {
         const tampered = bytes.map((byte, i) => (i === at ? byte ^ (1 << bit) : byte));
         let verified;

@@ -23,7 +23,7 @@ export interface MerkleTree {
 export function merkleTree(leaves: readonly Uint8Array[]): MerkleTree {
   // `levels[0]` holds the leaf hashes. An unpaired last node moves up unchanged, which gives the RFC's split.
   const levels: Uint8Array[][] = [leaves.map((leaf) => sha256(LEAF, leaf))];
-  for (let level = levels[0] ?? []; level.length > 1; ) {
+  for (let level = levels[0] ?? []; level.length > 1;) {
     const parents: Uint8Array[] = [];
     for (let i = 0; i < level.length; i += 2) {
       const left = level[i];

@@ -1,6 +1,6 @@
 /** Tests which keys get tables, and that the optional addon gives the verdicts of the rule with and without one. */
 import { fromHex, NarsesError } from "@narses/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadAddon, loadDalek } from "../src/dalek.ts";
 import { strict } from "../src/ed25519.ts";
@@ -87,7 +87,7 @@ describe.runIf(addon !== undefined || isRequired)("the addon", () => {
     }
   });
 
-  it("accepts good signatures and refuses altered ones, before and after a key gets its table", () => {
+  it("accepts good signatures and refuses altered ones, before and after a key gets its table", async () => {
     const signer = backends()[1]!;
     const dalek = strict(loadDalek(noble)!);
     const keys = [1, 2, 3].map((byte) => signer.signingKeyFromSeed(new Uint8Array(32).fill(byte)));
@@ -101,6 +101,6 @@ describe.runIf(addon !== undefined || isRequired)("the addon", () => {
         expect([verify(message, signature), verify(message, flipped(signature, bit))]).toEqual([true, false]);
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 12 * TABLE_AFTER_SIGNATURES });
+    await fc.assert(property, { seed: 1, numRuns: 12 * TABLE_AFTER_SIGNATURES });
   });
 });

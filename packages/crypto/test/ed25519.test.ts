@@ -1,7 +1,7 @@
 import { fromHex, NarsesError, toHex } from "@narses/core";
 import * as ed from "@noble/ed25519";
 import { sha512 } from "@noble/hashes/sha2.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
 import {
   backends,
@@ -259,8 +259,8 @@ describe("properties", () => {
   const seeds = fc.uint8Array({ minLength: 32, maxLength: 32 });
   const messages = fc.uint8Array({ maxLength: 300 });
 
-  it("all backends derive the same key and sign to the same bytes, and all accept them", () => {
-    fc.assert(
+  it("all backends derive the same key and sign to the same bytes, and all accept them", async () => {
+    await fc.assert(
       fc.property(seeds, messages, (seed, message) => {
         const made = all.map((backend) => {
           const key = backend.signingKeyFromSeed(seed);
@@ -274,8 +274,8 @@ describe("properties", () => {
     );
   });
 
-  it("no signature is good for another message or another key", () => {
-    fc.assert(
+  it("no signature is good for another message or another key", async () => {
+    await fc.assert(
       fc.property(seeds, seeds, messages, messages, (seed, otherSeed, message, otherMessage) => {
         fc.pre(toHex(seed) !== toHex(otherSeed) && toHex(message) !== toHex(otherMessage));
         const key = signingKeyFromSeed(seed);
@@ -287,8 +287,8 @@ describe("properties", () => {
     );
   });
 
-  it("all backends give the same verdict on random bytes, and throw only KEY_INVALID", () => {
-    fc.assert(
+  it("all backends give the same verdict on random bytes, and throw only KEY_INVALID", async () => {
+    await fc.assert(
       fc.property(seeds, messages, fc.uint8Array({ maxLength: 70 }), (publicKey, message, signature) => {
         const [first, ...rest] = Object.values(verdicts(publicKey, message, signature));
         expect(first).not.toBe("accepted");

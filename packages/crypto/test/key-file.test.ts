@@ -11,7 +11,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { NarsesError, toHex } from "@narses/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import {
   createKeyFile,
@@ -156,10 +156,10 @@ describe("loadKeyFile", () => {
     expect(`${error.message}${JSON.stringify(error.data)}${String(error.cause)}`).not.toContain("abab");
   });
 
-  it("returns the same key or throws KEY_INVALID when one byte is changed", () => {
+  it("returns the same key or throws KEY_INVALID when one byte is changed", async () => {
     const original = createKeyFile(path, { kind: "replica" });
     const bytes = readFileSync(path);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.nat(255), (at, value) => {
         const changed = Buffer.from(bytes);
         changed[at] = value;

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { fromHex, toHex } from "@narses/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { merklePath, merkleRoot, merkleTree, merkleVerify } from "../src/index.ts";
 import { concat, flipped } from "./edge-cases.ts";
@@ -84,8 +84,8 @@ describe("merkleVerify", () => {
     }
   });
 
-  it("rejects another leaf, another index, an altered, shortened or lengthened path, another root", () => {
-    fc.assert(
+  it("rejects another leaf, another index, an altered, shortened or lengthened path, another root", async () => {
+    await fc.assert(
       fc.property(trees, fc.nat(), fc.nat(255), ([d, index], pick, bit) => {
         const { root, path } = merkleTree(d);
         const proof = path(index);
@@ -121,7 +121,7 @@ describe("merkleVerify", () => {
     );
   });
 
-  it("rejects another count, unless the path has the same shape in both trees", () => {
+  it("rejects another count, unless the path has the same shape in both trees", async () => {
     /** For each level with a sibling, which side it is on. */
     const shape = (index: number, count: number): string => {
       let way = "";
@@ -131,7 +131,7 @@ describe("merkleVerify", () => {
       }
       return way;
     };
-    fc.assert(
+    await fc.assert(
       fc.property(trees, fc.integer({ min: 0, max: 140 }), ([d, index], count) => {
         const { root, path } = merkleTree(d);
         const expected = index < count && shape(index, count) === shape(index, d.length);

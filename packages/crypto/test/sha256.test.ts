@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { toHex } from "@narses/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveReplicaSeeds, generateSeed, hasher, SEED_BYTES, sha256 } from "../src/index.ts";
 import * as browserKeyFile from "../src/key-file.browser.ts";
@@ -18,8 +18,8 @@ describe.each([
   ["Node", node.sha256],
   ["browser", browser.sha256],
 ])("sha256 in %s", (_, hash) => {
-  it("is SHA-256 of the concatenation, however it is cut", () => {
-    fc.assert(
+  it("is SHA-256 of the concatenation, however it is cut", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 200 }), { maxLength: 6 }), (parts) => {
         expect(toHex(hash(...parts))).toBe(reference(...parts));
       }),

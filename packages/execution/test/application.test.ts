@@ -14,7 +14,7 @@ import {
 } from "@narses/core";
 import { hasher, merkleRoot } from "@narses/crypto";
 import { blockHash, decodeResult, resultLeaves, type OperationResult } from "@narses/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { createExecutor, digestOf, type ExecutedSlot } from "../src/executor/executor.ts";
 import { nextTimer } from "../src/timers/timers.ts";
@@ -108,8 +108,8 @@ describe("the cache of values that a bundle reads repeatedly", () => {
     others: ({ store }) => Array.from({ length: DECODED_VALUES_MAX }, (_, i) => store.put(`other/${i}`, i)).length,
   };
 
-  test("gives the same values as separate bundles see, despite writes, rollbacks and mutated values", () => {
-    fc.assert(
+  test("gives the same values as separate bundles see, despite writes, rollbacks and mutated values", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...Object.keys(acts), "read"), { minLength: 2, maxLength: 8 }), (names) => {
         const together = rigOf(doing(acts));
         const alone = rigOf(doing(acts));

@@ -12,7 +12,7 @@ import {
 } from "@narses/core";
 import { hasher, merkleRoot, merkleVerify } from "@narses/crypto";
 import { blockHash, decodeResult, resultLeaf, type OperationResult } from "@narses/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createExecutor, digestOf, type ExecutedSlot, type Executor, type Head } from "../src/executor/executor.ts";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
@@ -192,7 +192,7 @@ describe("exactly once", () => {
     expect(state.puts.filter((key) => !key.startsWith("a/"))).toHaveLength(2);
   });
 
-  test("any order of any bundles executes each id at most once, and leaves the same state as without the repeats", () => {
+  test("any order of any bundles executes each id at most once, and leaves the same state as without the repeats", async () => {
     const arbitrary = fc.array(
       fc.record({
         ridFirst: fc.integer({ min: 1, max: 12 }),
@@ -201,7 +201,7 @@ describe("exactly once", () => {
       }),
       { maxLength: 25 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, (bundles) => {
         const { run } = setUp({ apply: (op) => op } as StateMachine);
         const executed = new Map<string, number>();
@@ -244,17 +244,17 @@ describe("in order of request ids (fifo)", () => {
     expect(values(run(tools.batch([tools.bundle(add(7), { ridFirst: 5, ackLow: 4, fifo: true })])))).toEqual([7]);
   });
 
-  test("bundles that are retried in any order execute once each, in the order of their ids", () => {
-    fc.assert(
+  test("bundles that are retried in any order execute once each, in the order of their ids", async () => {
+    await fc.assert(
       fc.property(
         fc.shuffledSubarray([1, 3, 5, 7, 9, 11], { minLength: 6, maxLength: 6 }),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Infinity }),
         (order, choices) => {
           const seen: number[] = [];
           const { run } = setUp({ apply: (op: unknown) => void seen.push(op as number) } as StateMachine);
           const waiting = [...order];
           while (waiting.length > 0) {
-            const ridFirst = waiting.splice(choices.next().value % waiting.length, 1)[0] ?? 0;
+            const ridFirst = waiting.splice((choices.next().value ?? 0) % waiting.length, 1)[0] ?? 0;
             const slot = run(
               tools.batch([tools.bundle([apply(ridFirst), apply(ridFirst + 1)], { ridFirst, fifo: true })]),
             );
@@ -474,7 +474,7 @@ describe("blocks", () => {
     expect(() => executor.execute(seqNum(2), undefined, certificate)).toThrow(InvariantViolation);
   });
 
-  test("two replicas compute the same blocks from the same batches, even if one starts from a checkpoint", () => {
+  test("two replicas compute the same blocks from the same batches, even if one starts from a checkpoint", async () => {
     const arbitrary = fc.array(
       fc.array(
         fc.record({
@@ -489,7 +489,7 @@ describe("blocks", () => {
       ),
       { minLength: 2, maxLength: 8 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, (batches) => {
         const made = batches.map((bundles, i) =>
           tools.batch(

@@ -3,7 +3,7 @@ import { AppRejection, defineStateMachine, seqNum, toHex, type CommitCertificate
 import { dated } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodeResult } from "@narses/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { FakeState, recordingLogger } from "../../runtime/test/support/fakes.ts";
@@ -50,7 +50,7 @@ function replica(idempotencyMs = KEPT_MS, more = {}) {
   return { state, results, codes };
 }
 
-test("each client's key holds for exactly the stated time, however keys are used again", () => {
+test("each client's key holds for exactly the stated time, however keys are used again", async () => {
   const step = fc.record({
     pause: fc.constantFrom(0, 1, 500, KEPT_MS),
     client: fc.constantFrom<0 | 1>(0, 1),
@@ -77,7 +77,7 @@ test("each client's key holds for exactly the stated time, however keys are used
       ).toEqual(expected);
     }
   });
-  fc.assert(holds, { numRuns: 20 });
+  await fc.assert(holds, { numRuns: 20 });
 });
 
 test("a repeat is not executed, and names the first use by its position in the block", () => {
@@ -126,7 +126,7 @@ const calledAt = (ms: number, key = 1): Operation => ({
 });
 const others = (first: number, count: number) => Array.from({ length: count }, (_, i) => keyed(first + i));
 
-test("an attempt that is held back never executes after another one, however long it is held", () => {
+test("an attempt that is held back never executes after another one, however long it is held", async () => {
   const START_MS = 1_800_000_000_000;
   const time = fc.constantFrom(0, 999, KEPT_MS + 1, LIFETIME_MS, LIFETIME_MS + KEPT_MS, LIFETIME_MS + 2_001, 1e9);
   const holds = fc.property(fc.constantFrom(-5_000, 0, KEPT_MS), time, (calledMs, heldMs) => {
@@ -137,7 +137,7 @@ test("an attempt that is held back never executes after another one, however lon
     codes(START_MS + heldMs, others(200, 40));
     expect(codes(START_MS + heldMs, [calledAt(START_MS + calledMs)])[0]).toMatch(/^(REPEATED|WORK_DEFERRED)$/);
   });
-  fc.assert(holds, { seed: 64, numRuns: 80 });
+  await fc.assert(holds, { seed: 64, numRuns: 80 });
 });
 
 test("a call after the key's time executes, and a stale attempt leaves the key free", () => {

@@ -3,7 +3,7 @@
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Overlay } from "../src/state/overlay.ts";
 
@@ -51,8 +51,8 @@ class Plain {
   }
 }
 
-test("operations read their own writes and commit atomically, and the writes reach the state in a fixed order", () => {
-  fc.assert(
+test("operations read their own writes and commit atomically, and the writes reach the state in a fixed order", async () => {
+  await fc.assert(
     fc.property(fc.array(arbOperation, { maxLength: 6 }), fc.boolean(), (operations, forget) => {
       const overlay = new Overlay({ get: (key) => base.get(key) });
       const plain = new Plain();

@@ -2,7 +2,7 @@
 import { defineStateMachine, seqNum, type Bundle, type CommitCertificate, type Parameters } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodeResult, encodePayload } from "@narses/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { FakeState, recordingLogger } from "../../runtime/test/support/fakes.ts";
@@ -50,7 +50,7 @@ test("an invalid reconfiguration and an old bundle take a session's priority, bu
   ]);
 });
 
-test("the first operation of a priority request executes beside any other bundles, in any order", () => {
+test("the first operation of a priority request executes beside any other bundles, in any order", async () => {
   const operation = fc.constantFrom(job(1), job(9_000), job(20_000), job(0, 250_000), INVALID_CHANGE);
   const others = fc.array(fc.array(fc.tuple(fc.nat(5), operation), { maxLength: 70 }), { minLength: 1, maxLength: 3 });
   const holds = fc.property(others, fc.nat(), fc.boolean(), (slots, place, fifo) => {
@@ -65,7 +65,7 @@ test("the first operation of a priority request executes beside any other bundle
       expect(codes(...batch.toSpliced(index, 0, request))[index]).toEqual(["ok"]);
     }
   });
-  fc.assert(holds, { seed: 64, numRuns: 12 });
+  await fc.assert(holds, { seed: 64, numRuns: 12 });
 });
 
 test.each([

@@ -14,7 +14,7 @@ import {
 import { hasher } from "@narses/crypto";
 import { memoryStateStore, type MemoryState } from "@narses/storage";
 import { blockHash, decodeResult } from "@narses/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createExecutor, type ExecutedSlot, type Executor, type Head } from "../src/executor/executor.ts";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
@@ -220,8 +220,8 @@ class Model {
 }
 
 describe("exactly once under eviction", () => {
-  test("matches a model that forgets nothing, and a replica that restarts after every slot has the same state roots", () => {
-    fc.assert(
+  test("matches a model that forgets nothing, and a replica that restarts after every slot has the same state roots", async () => {
+    await fc.assert(
       fc.property(steps, (scenario) => {
         const one = rig();
         let other = rig();

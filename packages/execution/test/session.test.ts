@@ -1,5 +1,5 @@
 import { NarsesError } from "@narses/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { REPLY_RECORD_BYTES_MAX, SESSION_REPLY_BYTES_MAX } from "../src/limits.ts";
 import {
@@ -42,12 +42,12 @@ class Model {
 const roundTrip = (session: Session): Session => decodeSession(encodeSession(session), session.window);
 
 describe("session", () => {
-  test("agrees with the set of all executed ids, whatever the order, also through its encoding", () => {
+  test("agrees with the set of all executed ids, whatever the order, also through its encoding", async () => {
     const step = fc.oneof(
       fc.record({ type: fc.constant("run" as const), offset: fc.integer({ min: 1, max: 40 }) }),
       fc.record({ type: fc.constant("ack" as const), offset: fc.integer({ min: -5, max: 60 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 33 }), fc.array(step, { maxLength: 120 }), (window, steps) => {
         let session = newSession(window);
         const model = new Model(window);
@@ -185,8 +185,8 @@ describe("session", () => {
   });
 });
 
-test("a window that grows between epochs keeps the executed ids, and admits correspondingly more", () => {
-  fc.assert(
+test("a window that grows between epochs keeps the executed ids, and admits correspondingly more", async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.integer({ min: 1, max: 64 })), fc.constantFrom(65, 100, 4_096), (rids, window) => {
       const session = newSession(64);
       for (const rid of rids) markExecuted(session, rid);

@@ -2,7 +2,7 @@
 import { defineStateMachine, seqNum, type Bundle, type CommitCertificate, type OperationContext } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { addKey, APP_INDEX, blockHash, decodeResult, encodePayload, INDEX_PREFIX } from "@narses/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { FakeState, recordingLogger } from "../../runtime/test/support/fakes.ts";
@@ -98,7 +98,7 @@ test("a cluster without the parameter refuses nothing", () => {
   expect(replica({ workMax: 0 }).codes(from(0, 1, [1e9, 1e9]))).toEqual([["ok", "ok"]]);
 });
 
-test("replicas charge the same with any cache, and with or without the guard", () => {
+test("replicas charge the same with any cache, and with or without the guard", async () => {
   const names = fc.constantFrom("get", "get", "put", "put", "delete", "range", "emit", "schedule", "cancel", "charge");
   const call = fc.tuple(names, fc.constantFrom("a", "b", "c", ""), fc.constantFrom(0, 3, 700, 5_000));
   const slots = fc.array(fc.array(fc.array(call, { maxLength: 12 }), { minLength: 1, maxLength: 4 }), {
@@ -124,7 +124,7 @@ test("replicas charge the same with any cache, and with or without the guard", (
     });
     for (const other of others) expect(other).toEqual(first);
   });
-  fc.assert(property, { seed: 43, numRuns: 15, endOnFailure: true });
+  await fc.assert(property, { seed: 43, numRuns: 15, endOnFailure: true });
   expect([...seen].sort()).toEqual(["DEFERRED", "EXCEEDED", "ok"]);
 });
 
@@ -189,9 +189,9 @@ test("expensive timers run one per slot, and one that fails is reported and stop
   expect([codes(), codes(), codes()]).toEqual([[["ok"]], [["ok"]], []]);
 });
 
-test("a price that is cut off passes the same limits as the whole price", () => {
+test("a price that is cut off passes the same limits as the whole price", async () => {
   const part = fc.constantFrom<unknown>(1, "text", new Uint8Array(3), [], { a: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part, { minLength: 300, maxLength: 600 }), fc.integer({ min: -3, max: 3 }), (parts, more) => {
       const bytes = encodePayload(parts);
       const left = valuePrice(bytes) + more;

@@ -146,7 +146,7 @@ export async function freshBundle() {
     }
     return pathToFileURL(`${directory}/`);
   } catch (error) {
-    const missing = error.code === "ERR_MODULE_NOT_FOUND" ? "; install the dependencies: npx pnpm@10.34.8 install" : "";
+    const missing = error.code === "ERR_MODULE_NOT_FOUND" ? "; install the dependencies: npx pnpm@12.31.0 install" : "";
     process.stderr.write(
       `cannot bundle the sources in ${relative(process.cwd(), root) || "."}: ${error.message}${missing}\n`,
     );

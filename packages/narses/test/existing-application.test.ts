@@ -53,7 +53,7 @@ async function webCryptoKey(): Promise<AsyncSigningKey> {
   const { privateKey, publicKey } = (await subtle.generateKey("Ed25519", false, ["sign"])) as webcrypto.CryptoKeyPair;
   return {
     publicKey: new Uint8Array(await subtle.exportKey("raw", publicKey)),
-    sign: (message) => subtle.sign("Ed25519", privateKey, message),
+    sign: (message) => subtle.sign("Ed25519", privateKey, message.slice()),
   };
 }
 

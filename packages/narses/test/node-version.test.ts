@@ -8,7 +8,8 @@ test.each([
   ["18.20.5", 3, /^error: Narses does not support Node 18.20.5; .*\n$/],
   ["21.6.0", 3, /^error: /],
   ["22.11.0", 0, /^warning: /],
-  ["20.19.0", 0, /^$/],
+  ["20.19.0", 0, /^warning: /],
+  ["24.16.0", 0, /^warning: .*; install Node 26 or later.\n$/],
   ["26.0.0", 0, /^$/],
 ])("a Node that calls itself %s makes a command end with status %i", (version, expected, message) => {
   const pretence = `data:text/javascript,Object.defineProperty(process.versions, "node", { value: "${version}" })`;

@@ -4,7 +4,7 @@
 import { defaultCrypto } from "@chainsafe/libp2p-noise/crypto";
 import type { Connection, Stream } from "@libp2p/interface";
 import { bytesEqual } from "@narses/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CLIENT_PROTOCOL } from "../src/index.ts";
 import { FAST_PATH_HEAD_BYTES, FAST_PATH_TAIL_BYTES, openFastPath, type FastPath } from "../src/libp2p/fast-path.ts";
@@ -164,9 +164,9 @@ describe("the fast path", () => {
 });
 
 describe("noise handshakes", () => {
-  it("derive the same keys as noise's default cryptography, and refuse a point of small order", () => {
+  it("derive the same keys as noise's default cryptography, and refuse a point of small order", async () => {
     const key = fc.uint8Array({ minLength: 32, maxLength: 32 });
-    fc.assert(
+    await fc.assert(
       fc.property(key, key, fc.constantFrom(0, 32), (a, b, ikm) => {
         expect(noiseCrypto.getHKDF(a, b.subarray(0, ikm)).map((part) => [...part])).toEqual(
           defaultCrypto.getHKDF(a, b.subarray(0, ikm)).map((part) => [...part]),
@@ -188,11 +188,11 @@ describe("noise handshakes", () => {
 });
 
 describe("noise messages", () => {
-  it("are read whole and in order, for any cuts of the stream", () => {
+  it("are read whole and in order, for any cuts of the stream", async () => {
     const message = fc
       .oneof(fc.integer({ min: 0, max: 40 }), fc.constantFrom(255, 256, 65_535))
       .map((length) => new Uint8Array(length).fill(length));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(message, { maxLength: 6 }),
         fc.array(fc.integer({ min: 1, max: 70_000 }), { minLength: 1, maxLength: 12 }),
@@ -216,10 +216,10 @@ describe("noise messages", () => {
     );
   });
 
-  it("are the same with libsodium and with noise's default cipher, also when encrypted in place", () => {
+  it("are the same with libsodium and with noise's default cipher, also when encrypted in place", async () => {
     const own = noiseCrypto;
     const sizes = fc.oneof(fc.integer({ min: 0, max: 3_000 }), fc.constantFrom(65_519));
-    fc.assert(
+    await fc.assert(
       fc.property(
         sizes,
         fc.uint8Array({ minLength: 32, maxLength: 32 }),

@@ -1,7 +1,7 @@
 /** Tests framing for any split of the byte stream, and the limits of the reader, queue, handshake and muxer guard. */
 import { bytesEqual, digest, toHex } from "@narses/core";
 import { generateKeyPairFromSeed } from "@libp2p/crypto/keys";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { MessageStream, SecuredConnection, Stream, StreamMessageEvent } from "@libp2p/interface";
 import { describe, expect, it } from "vitest";
 import { FrameReader } from "../src/framing/frame-reader.ts";
@@ -22,8 +22,8 @@ const size = fc.oneof(
 const sizes = fc.array(size, { maxLength: 8 });
 
 describe("queue and reader", () => {
-  it("give back every frame, in order, in chunks of at most WRITE_BYTES_MAX, for any cuts of the stream", () => {
-    fc.assert(
+  it("give back every frame, in order, in chunks of at most WRITE_BYTES_MAX, for any cuts of the stream", async () => {
+    await fc.assert(
       fc.property(
         sizes,
         fc.array(fc.integer({ min: 1, max: 70_000 }), { minLength: 1, maxLength: 20 }),
@@ -186,8 +186,8 @@ describe("the handshake frame", () => {
     signatureSuite: fc.stringMatching(/^[a-z0-9-]{0,32}$/),
   });
 
-  it("round trips, and fits within its size limit", () => {
-    fc.assert(
+  it("round trips, and fits within its size limit", async () => {
+    await fc.assert(
       fc.property(hellos, (hello) => {
         const bytes = encodeHello(hello);
         expect(bytes.length).toBeLessThanOrEqual(HELLO_BYTES_MAX);
@@ -196,8 +196,8 @@ describe("the handshake frame", () => {
     );
   });
 
-  it("is never decoded as the original and never throws when bytes are changed, missing or added", () => {
-    fc.assert(
+  it("is never decoded as the original and never throws when bytes are changed, missing or added", async () => {
+    await fc.assert(
       fc.property(hellos, fc.nat(200), fc.integer({ min: 1, max: 255 }), (hello, at, change) => {
         const bytes = encodeHello(hello);
         for (let length = 0; length < bytes.length; length++)
@@ -293,8 +293,8 @@ describe("muxer inspection", () => {
     ...[24, 16, 8, 0].map((shift) => (length >>> shift) & 0xff),
   ];
 
-  it("finds the bad header behind any number of good frames, for any cuts", () => {
-    fc.assert(
+  it("finds the bad header behind any number of good frames, for any cuts", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(500), { maxLength: 6 }), fc.integer({ min: 1, max: 40 }), (bodies, cut) => {
         const good = bodies.flatMap((length) => [
           ...header(0, 0, length),

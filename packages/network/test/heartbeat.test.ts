@@ -1,5 +1,5 @@
 /** Tests heartbeats, which carry the time and the warning that a key is used twice. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   decodeHeartbeat,
@@ -23,8 +23,8 @@ const limits = { pingMs: 250, silenceMs: 10_000 };
 const PLAIN = { wallMs: 0, copied: false, moved: new Map<number, string[]>() };
 
 describe("a heartbeat", () => {
-  it("round trips, and a truncated or oversized frame is not a heartbeat", () => {
-    fc.assert(
+  it("round trips, and a truncated or oversized frame is not a heartbeat", async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 2 ** 48 - 1 }), fc.boolean(), (wallMs, copied) => {
         const moved = new Map(copied ? [[2, ["/ip4/127.0.0.1/tcp/7100", "/dns4/a.example/tcp/7101/ws"]]] : []);
         expect(decodeHeartbeat(encodeHeartbeat({ wallMs, copied, moved }))).toEqual({ wallMs, copied, moved });

@@ -3,11 +3,10 @@
  * NARSES_FUZZ_SEED chooses other inputs.
  */
 import { once } from "node:events";
-import { createRequire } from "node:module";
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
 import type { Connection, MessageStream } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { ENDINGS, giveUp, ignore, WatchedPort, type Visit } from "../../../test/support/sockets.ts";
 import { eventually, until } from "../../../test/support/wait.ts";
@@ -42,12 +41,6 @@ const YAMUX_FRAMES = [
 ].map(hex);
 
 const net = fixture();
-
-// Node 20 has no WebSocket to dial with.
-beforeAll(
-  () => void vi.stubGlobal("WebSocket", Reflect.get(globalThis, "WebSocket") ?? createRequire(import.meta.url)("ws")),
-);
-afterAll(() => void vi.unstubAllGlobals());
 
 /** The head of a binary websocket message, with a mask that changes nothing. */
 function messageHead(bytes: number): Buffer {

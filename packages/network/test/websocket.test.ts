@@ -1,8 +1,7 @@
 /** A replica that also listens for websockets, as browsers need, and a client that dials nothing else. */
 import { once } from "node:events";
-import { createRequire } from "node:module";
 import { connect } from "node:net";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { clusterOf } from "./cluster.ts";
 import { id, numbered, numberOf } from "./frames.ts";
 import { fixture } from "./real.ts";
@@ -11,20 +10,6 @@ import { reservePorts } from "../../../test/support/ports.ts";
 const net = fixture();
 
 describe("websockets", () => {
-  // Node 20 has no WebSocket to dial with: borrow the one the listener is made of.
-  const had = "WebSocket" in globalThis;
-  beforeAll(() => {
-    if (had) return;
-    const require = createRequire(import.meta.url);
-    Object.defineProperty(globalThis, "WebSocket", {
-      value: (require("ws") as { WebSocket: unknown }).WebSocket,
-      configurable: true,
-    });
-  });
-  afterAll(() => {
-    if (!had) Reflect.deleteProperty(globalThis, "WebSocket");
-  });
-
   it("a listen address with a DNS name is reported even if libp2p omits it", async () => {
     const [port = 0] = await reservePorts(1);
     const cluster = await clusterOf([port]);

@@ -3,7 +3,7 @@
  * contract.
  */
 import { describe, expect, test } from "vitest";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Effect, InvariantViolation, type Input, replicaId, seqNum, view } from "@narses/core";
 import { createEngine } from "../src/index.ts";
 import {
@@ -67,8 +67,8 @@ const notSelf = (input: Input): boolean =>
   input.type !== "message" || input.message.type !== "votes" || input.message.signed.body.sender !== 2;
 
 describe("step", () => {
-  test("the same inputs give the same effects, whatever they are", () => {
-    fc.assert(
+  test("the same inputs give the same effects, whatever they are", async () => {
+    await fc.assert(
       fc.property(fc.array(arbitraryInput.filter(notSelf), { maxLength: 60 }), (inputs) => {
         const run = (): readonly string[] => {
           const { step } = bench(configOf(2));
@@ -89,8 +89,8 @@ describe("step", () => {
     );
   });
 
-  test("whatever arrives, the replica never casts conflicting votes or votes in a view that it left", () => {
-    fc.assert(
+  test("whatever arrives, the replica never casts conflicting votes or votes in a view that it left", async () => {
+    await fc.assert(
       fc.property(fc.array(arbitraryInput.filter(notSelf), { maxLength: 120 }), (inputs) => {
         const { step } = bench(configOf(2));
         const cast = new Map<string, string>();

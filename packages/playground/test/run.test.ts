@@ -1,6 +1,6 @@
 /** Plays the playground's runs without a browser. */
 import { SCENARIOS } from "@narses/scenarios";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Frame } from "../src/model/frame.ts";
 import { LinkError, type Move, NEXT, readLink, writeLink } from "../src/model/link.ts";
@@ -149,7 +149,7 @@ describe("links", () => {
     expect(readLink("pbft-4%2flie-0%2C13%2F2")).toEqual(readLink("pbft-4/lie-0,13/2"));
   });
 
-  test("a random run with at most f liars neither forks nor stops, and its link replays it", () => {
+  test("a random run with at most f liars neither forks nor stops, and its link replays it", async () => {
     const starts = fc.constantFrom("pbft-4", "pbft-4/lie-0", "equivocation/5,send", "view-change/9,send", "raft-3");
     const turns = fc.array(fc.tuple(fc.nat(), fc.nat(6)), { minLength: 8, maxLength: 16 });
     const property = fc.property(starts, turns, (start, choices) => {
@@ -164,7 +164,7 @@ describe("links", () => {
       const link = writeLink({ setup: run.setup.name, moves: run.moves, step: 0 });
       expect(JSON.stringify(open(link).frames)).toBe(JSON.stringify(run.frames));
     });
-    fc.assert(property, { numRuns: 30, seed: 1 });
+    await fc.assert(property, { numRuns: 30, seed: 1 });
   });
 
   test.each([

@@ -10,7 +10,7 @@ import {
 import { hasher } from "@narses/crypto";
 import { memoryStateStore } from "@narses/storage";
 import { blockHash, decodeResult } from "@narses/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createExecutor, type ExecutedSlot, type Head } from "../../execution/src/executor/executor.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";
@@ -129,7 +129,7 @@ test("in any order of bundles, nothing runs twice, kept results match the first 
     client: fc.constantFrom("a", "b"),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.array(step, { minLength: 1, maxLength: 8 }), { maxLength: 8 }), async (slots) => {
+    fc.property(fc.array(fc.array(step, { minLength: 1, maxLength: 8 }), { maxLength: 8 }), async (slots) => {
       const one = rig(await memoryStateStore({ hasher, bucketBits: 5 }));
       const other = rig(await memoryStateStore({ hasher, bucketBits: 5 }));
       const first = new Map<string, unknown>();

@@ -267,7 +267,7 @@ function fetchOver(mbit: number, roundTripTicks: number) {
   const open: { bytes: number; sinceTick: number; dueTick: number }[] = [];
   const uplink = { freeTick: 0, busyTicks: 0, queueTicks: 0 };
   donor.deliveredAfter(roundTripTicks, 256); // This is the header.
-  for (let now = 0; now < 3_000; ) {
+  for (let now = 0; now < 3_000;) {
     while (open.length < FETCH_WINDOW) {
       const ticks = donor.requestBytes / (1_250 * mbit);
       uplink.freeTick = Math.max(now, uplink.freeTick) + ticks;

@@ -64,7 +64,7 @@ async function setUp(
     },
   });
   function pass(ms: number): void {
-    for (const end = nowMs + ms; nowMs < end; ) {
+    for (const end = nowMs + ms; nowMs < end;) {
       nowMs = Math.min(end, nowMs + 1_000);
       const due = waiting.filter(({ atMs }) => atMs <= nowMs);
       waiting = waiting.filter(({ atMs }) => atMs > nowMs);

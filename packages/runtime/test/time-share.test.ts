@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createStallTolerantShare, createTimeShare } from "../src/base/time-share.ts";
 
@@ -42,9 +42,9 @@ describe.each(["run", "charge"] as const)("a share of time that is charged throu
     expect(work(8_000)).toBe(2_000);
   });
 
-  test("no order of requests gains more than the costliest one beyond the share", () => {
+  test("no order of requests gains more than the costliest one beyond the share", async () => {
     const cost = fc.oneof(fc.nat(300), fc.nat(30_000));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(cost, { minLength: 1, maxLength: 200, size: "max" }), (costsMs) => {
         const { clock, work } = setUp();
         for (const ms of [...costsMs, 0]) work(ms);

@@ -17,7 +17,7 @@ import {
   type PeerMessage,
   type StateMessage,
 } from "@narses/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { newCounters, type Counters } from "../src/telemetry/counters.ts";
 import type { ExecuteEffect } from "../src/loop/execution-queue.ts";
@@ -408,8 +408,8 @@ describe("records are durable before messages are sent", () => {
         ? vote(seq)
         : { type: "send", to: "all", message: { type: "fetch-batch", digest: D } };
 
-  test("no frame is sent before the records of its turn are durable, whatever the effects and wherever a crash occurs", () => {
-    fc.assert(
+  test("no frame is sent before the records of its turn are durable, whatever the effects and wherever a crash occurs", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.array(effect, { maxLength: 6 }), { minLength: 1, maxLength: 6 }),
         fc.nat(6),

@@ -206,7 +206,7 @@ export class RaftStage implements Stage<Traffic> {
 
   /** Advances time by up to `ms`, with timers running, and stops early once `until` holds. Returns whether it holds. */
   pass(ms: number, until: () => boolean = () => false): boolean {
-    for (const endMs = this.nowMs + ms; this.nowMs < endMs && !until(); ) {
+    for (const endMs = this.nowMs + ms; this.nowMs < endMs && !until();) {
       const tickMs = this.nowMs + TICK_MS;
       this.runTimers();
       for (let event = this.next(); event !== undefined && event.atMs < tickMs && !until(); event = this.next())

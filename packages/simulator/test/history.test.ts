@@ -1,5 +1,5 @@
 /** Tests the two linearizability checkers on histories with known verdicts and on random histories. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { History, type HistoryEntry } from "../src/history/history.ts";
 import { checkAgainstLog, type Replayed } from "../src/history/log-check.ts";
@@ -40,13 +40,13 @@ const plainCounter: Model<null, number, number> = {
 const grown: Model<null, number, number> = { ...plainCounter, alike: true, growth: { at: (n) => n, due: (n) => n } };
 
 describe("the black-box checker", () => {
-  test("knowing that a counter grows changes no verdict", () => {
+  test("knowing that a counter grows changes no verdict", async () => {
     const some = fc.record({
       from: fc.nat(12),
       took: fc.nat(6),
       answer: fc.option(fc.integer({ min: 1, max: 6 }), { nil: undefined }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(some, { maxLength: 6 }), (operations) => {
         const entries = operations.map(
           ({ from, took, answer }, i): HistoryEntry<null, number> => ({
@@ -179,8 +179,8 @@ const execution = fc
 const same = (a: number, b: number): boolean => a === b;
 
 describe("both checkers", () => {
-  test("accept histories that are linearizable by construction", () => {
-    fc.assert(
+  test("accept histories that are linearizable by construction", async () => {
+    await fc.assert(
       fc.property(execution, ({ entries, log }) => {
         expect(checkAgainstLog(entries, log, same)).toBeUndefined();
         expect(checkLinearizable(entries, register).verdict).toBe("linearizable");
@@ -188,8 +188,8 @@ describe("both checkers", () => {
     );
   });
 
-  test("reject a history in which one answer was altered", () => {
-    fc.assert(
+  test("reject a history in which one answer was altered", async () => {
+    await fc.assert(
       fc.property(execution, fc.nat(), ({ entries, log }, pick) => {
         const victim = entries[pick % Math.max(1, entries.length)];
         if (victim?.returned === undefined) return;

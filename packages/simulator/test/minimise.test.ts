@@ -1,6 +1,6 @@
 /** Tests recording, replaying and minimising scenarios. The files in `scenarios/` replay past failures. */
 import { readdirSync, readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { StateMachine } from "@narses/core";
 import { planRun } from "../src/index.ts";
@@ -14,7 +14,7 @@ import { runPlan } from "../src/simulate.ts";
 describe("delta debugging", () => {
   test("keeps exactly the parts that are needed", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.uniqueArray(fc.nat(60), { minLength: 1, maxLength: 40 }),
         fc.integer({ min: 1, max: 4 }),
         async (parts, count) => {

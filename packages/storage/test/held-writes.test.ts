@@ -134,7 +134,7 @@ test("a write to a full page fails at once, for as long as that page is not spli
   const [small = "", ...others] = inLastBucket;
   state.put(small, payload(0, 1));
   for (let bucket = 0; bucket < 100; bucket++) state.put(`a/${bucket}`, payload(bucket, 100));
-  for (let bytes = 1 << 20; bytes > 100 && others.length > 0; ) {
+  for (let bytes = 1 << 20; bytes > 100 && others.length > 0;) {
     try {
       state.put(others.at(-1) ?? "", new Uint8Array(bytes));
       others.pop();

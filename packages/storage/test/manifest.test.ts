@@ -1,7 +1,7 @@
 /** A manifest grows for as long as its database is open, so it is read in steps, and each record once. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { encodeLog } from "../src/level/log-file.ts";
 import { Manifest } from "../src/level/manifest.ts";
@@ -24,7 +24,7 @@ function database() {
 const numbersOf = ({ tables }: Manifest) => tables.map(({ name }) => Number.parseInt(name, 10));
 const LONG = Array.from({ length: 2_000 }, (_, i) => edit(i + 1, 500));
 
-test("a reader that follows a growing manifest sees what a new reader sees, wherever the writes are cut", () => {
+test("a reader that follows a growing manifest sees what a new reader sees, wherever the writes are cut", async () => {
   const { directory, store } = database();
   const sizes = fc.array(fc.constantFrom(1, 500, 16_370, 100_000), { minLength: 3, maxLength: 20 });
   const holds = fc.property(sizes, fc.array(fc.nat(), { maxLength: 5 }), (keyBytes, cuts) => {
@@ -36,7 +36,7 @@ test("a reader that follows a growing manifest sees what a new reader sees, wher
     }
     expect(numbersOf(following)).toEqual([1, 0, -1].map((more) => keyBytes.length + more));
   });
-  fc.assert(holds, { seed: 65, numRuns: 25 });
+  await fc.assert(holds, { seed: 65, numRuns: 25 });
 });
 
 test("a long manifest is read in small steps, and a later read takes only its end", () => {

@@ -1,16 +1,16 @@
 /**
  * Pages share slabs and move between them. No page may lose a byte, and the space that pages leave must be reclaimed.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { PageArena } from "../src/state/page-arena.ts";
 
 const BUCKETS = 64;
 
-test("pages keep their bytes while their neighbours grow, shrink and disappear", () => {
+test("pages keep their bytes while their neighbours grow, shrink and disappear", async () => {
   // Slabs of so few buckets have 4 KiB: pages above 455 bytes get their own, and one of 3,641 fills a slab exactly.
   const length = fc.oneof({ weight: 12, arbitrary: fc.nat(500) }, fc.constantFrom(0, 3_641, 9_000));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(BUCKETS - 1), length), { minLength: 600, maxLength: 600 }), (changes) => {
       const arena = new PageArena(BUCKETS);
       const model = Array.from({ length: BUCKETS }, () => Buffer.alloc(0));

@@ -2,7 +2,7 @@
  * Pages are modified in place. Their bytes must always be the canonical encoding, and must never be shared with a
  * caller.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { seqNum } from "@narses/core";
 import { expect, test } from "vitest";
 import { memoryStateStore } from "../src/index.ts";
@@ -26,8 +26,8 @@ const shown = (value: Uint8Array | undefined): string | undefined => value && he
 test.each([
   [KEYS, 1_500],
   [MANY, 4],
-])("a page matches a map as entries are added, resized and removed (%#)", (keys, bytes) => {
-  fc.assert(
+])("a page matches a map as entries are added, resized and removed (%#)", async (keys, bytes) => {
+  await fc.assert(
     fc.property(fc.array(change(keys, bytes), { maxLength: 5 * keys.length, size: "max" }), (changes) => {
       const model = new Map<string, string>();
       const pages = new Pages(16);

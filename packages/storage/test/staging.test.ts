@@ -59,7 +59,7 @@ async function fetchAll(
   enough = (): boolean => false,
 ): Promise<readonly number[]> {
   const pages: number[] = [];
-  for (let piece: FetchPiece | undefined; !enough() && (piece = plan.next(3, 5)) !== undefined; ) {
+  for (let piece: FetchPiece | undefined; !enough() && (piece = plan.next(3, 5)) !== undefined;) {
     for (const index of piece.indexes) {
       if (piece.kind === "nodes")
         expect(plan.deliverNode(piece.level, index, donor.nodes.children(piece.level, index).slice())).toBe(true);

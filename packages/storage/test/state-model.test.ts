@@ -1,6 +1,6 @@
 /** Tests the state store against a map, under any mix of writes, transactions, checkpoints and restarts. */
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { seqNum } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import {
@@ -149,7 +149,7 @@ class Run {
 describe("state store against a model", () => {
   test("in memory", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 80 }), fc.constantFrom(4, 5, 8), async (steps, bucketBits) => {
+      fc.property(fc.array(step, { maxLength: 80 }), fc.constantFrom(4, 5, 8), async (steps, bucketBits) => {
         const run = new Run(await memoryStateStore({ hasher, bucketBits, cacheBytes: 1_500 }), (state) =>
           (state as MemoryState).reopen(),
         );
@@ -163,7 +163,7 @@ describe("state store against a model", () => {
     const root = temporaryDirectory();
     let stores = 0;
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 120, size: "max" }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 120, size: "max" }), async (steps) => {
         const options = { directory: join(root, `${++stores}`), hasher, bucketBits: 5, cacheBytes: 0 };
         const open = async (): Promise<AuthenticatedState> => {
           const backend = await openLevelBackend(options);
@@ -183,7 +183,7 @@ describe("state store against a model", () => {
   test("the differences between two states are found from their trees alone", async () => {
     const keys = Array.from({ length: 300 }, (_, i) => `key ${i}`);
     await fc.assert(
-      fc.asyncProperty(fc.uniqueArray(fc.constantFrom(...keys), { maxLength: 5 }), async (changed) => {
+      fc.property(fc.uniqueArray(fc.constantFrom(...keys), { maxLength: 5 }), async (changed) => {
         const [a, b] = await Promise.all(
           [0, 1].map(async (side) => {
             const state = await memoryStateStore({ hasher, bucketBits: 9 });

@@ -1,5 +1,5 @@
 /** Copies of the hash tree share their hashes, and must still be independent of each other. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { HashTree } from "../src/state/tree.ts";
 import { hasher } from "./helpers.ts";
@@ -21,9 +21,9 @@ function pagesOf(tree: HashTree): readonly (readonly [number, number | undefined
   return pages;
 }
 
-test("a change to one copy of a tree never shows in another", () => {
+test("a change to one copy of a tree never shows in another", async () => {
   const step = fc.record({ tree: fc.nat(), bucket: fc.nat(300), byte: fc.nat(3), copies: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(4, 6, 9, 20), fc.array(step, { maxLength: 30 }), (bits, steps) => {
       const first = { tree: new HashTree(hasher, bits), leaves: new Map<number, number>() };
       const all = [first];

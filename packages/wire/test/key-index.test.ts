@@ -1,6 +1,6 @@
 /** Compares the key index with a sorted list, under arbitrary insertions and removals. */
 import { compareUtf8, keyBounds, keysInRange, type KeyRange } from "@narses/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { addKey, indexedKeys, removeKey } from "../src/index.ts";
 
@@ -36,8 +36,8 @@ const range: fc.Arbitrary<KeyRange> = fc.oneof(
 );
 
 describe("the key index", () => {
-  test("matches a sorted list for any updates and ranges, and leaves no nodes once it is empty", () => {
-    fc.assert(
+  test("matches a sorted list for any updates and ranges, and leaves no nodes once it is empty", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.boolean(), word), { maxLength: 300 }),
         fc.array(range, { maxLength: 10 }),

@@ -2,7 +2,7 @@
  * The fast encoder for small, plain values must write the same bytes as msgpackr, so that replicas of different
  * releases agree on states and results.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Packr } from "msgpackr/pack";
 import { describe, expect, test } from "vitest";
 import { decodePayload, encodePayload, encodeResult, PAYLOAD_LIMITS } from "../src/index.ts";
@@ -64,8 +64,8 @@ const { value: arbValue } = fc.letrec((tie) => ({
 }));
 
 describe("plain payloads", () => {
-  test("are written as msgpackr writes them", () => {
-    fc.assert(
+  test("are written as msgpackr writes them", async () => {
+    await fc.assert(
       fc.property(arbValue, (value) => {
         expect(encodePayload(value)).toEqual(general(value));
       }),
@@ -73,8 +73,8 @@ describe("plain payloads", () => {
     );
   });
 
-  test("are written as msgpackr writes them inside a result too", () => {
-    fc.assert(
+  test("are written as msgpackr writes them inside a result too", async () => {
+    await fc.assert(
       fc.property(arbValue, (value) => {
         expect(encodeResult({ status: "ok", value })).toEqual(Uint8Array.of(1, ...general(value)));
       }),

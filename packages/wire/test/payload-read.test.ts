@@ -1,7 +1,7 @@
 /**
  * The fast decoder for small, plain payloads must accept only what the general decoder accepts, with the same value.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { decoding } from "../src/binary/malformed.ts";
 import { encodePayload } from "../src/msgpack/payload.ts";
@@ -74,8 +74,8 @@ describe("the decoder of plain payloads", () => {
     expect(decoded[0]?.buffer.byteLength).toBe(length);
   });
 
-  test("reads a slice of a larger buffer, and nothing after it", () => {
-    fc.assert(
+  test("reads a slice of a larger buffer, and nothing after it", async () => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 8 }),
         fc.uint8Array({ maxLength: 8 }),

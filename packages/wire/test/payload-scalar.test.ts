@@ -2,7 +2,7 @@
  * The fast path for scalars must match the general codec byte for byte. The tests wrap a value in an array to bypass
  * it.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   decodeOwnPayload,
@@ -79,8 +79,8 @@ const arbBytes = fc.oneof(
 );
 
 describe("scalar payloads", () => {
-  test("are written as the general encoder writes them", () => {
-    fc.assert(
+  test("are written as the general encoder writes them", async () => {
+    await fc.assert(
       fc.property(arbScalar, (value) => {
         expect(wrapped(encodePayload(value))).toEqual(encodePayload([value]));
       }),
@@ -96,8 +96,8 @@ describe("scalar payloads", () => {
     }
   });
 
-  test("get the same verdict and value as from the general decoder, for any bytes", () => {
-    fc.assert(
+  test("get the same verdict and value as from the general decoder, for any bytes", async () => {
+    await fc.assert(
       fc.property(arbBytes, (bytes) => {
         const short = decodePayload(bytes);
         const general = decodePayload(wrapped(bytes));
@@ -108,8 +108,8 @@ describe("scalar payloads", () => {
     );
   });
 
-  test("decode from a slice as if they stood alone, and a byte string stays within the slice", () => {
-    fc.assert(
+  test("decode from a slice as if they stood alone, and a byte string stays within the slice", async () => {
+    await fc.assert(
       fc.property(arbBytes, arbBytes, arbBytes, (before, bytes, after) => {
         const all = Uint8Array.of(...before, ...bytes, ...after);
         const to = before.length + bytes.length;
@@ -123,8 +123,8 @@ describe("scalar payloads", () => {
     );
   });
 
-  test("decode to the same value without the scan", () => {
-    fc.assert(
+  test("decode to the same value without the scan", async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           arbScalar,
@@ -139,7 +139,7 @@ describe("scalar payloads", () => {
     );
   });
 
-  test("any other encodable value also decodes to the same value without the scan", () => {
+  test("any other encodable value also decodes to the same value without the scan", async () => {
     const { value: arbValue } = fc.letrec((tie) => ({
       value: fc.oneof(
         { maxDepth: 4 },
@@ -156,7 +156,7 @@ describe("scalar payloads", () => {
         ),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(arbValue, (value) => {
         const bytes = encodePayload(value);
         expect(decodeOwnPayload(bytes)).toEqual(decodePayload(bytes));
@@ -165,8 +165,8 @@ describe("scalar payloads", () => {
     );
   });
 
-  test("are encoded in a result as the status followed by the payload", () => {
-    fc.assert(
+  test("are encoded in a result as the status followed by the payload", async () => {
+    await fc.assert(
       fc.property(arbScalar, (value) => {
         const bytes = encodeResult({ status: "ok", value });
         expect(bytes).toEqual(Uint8Array.of(1, ...encodePayload(value)));

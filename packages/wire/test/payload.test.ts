@@ -3,7 +3,7 @@
  * values.
  */
 import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   decodePayload,
@@ -53,8 +53,8 @@ const { value: arbValue } = fc.letrec<{ value: unknown }>((tie) => ({
 }));
 
 describe("payloads", () => {
-  test("round trip, encode again to the same bytes, and agree with another decoder", () => {
-    fc.assert(
+  test("round trip, encode again to the same bytes, and agree with another decoder", async () => {
+    await fc.assert(
       fc.property(arbValue, (value) => {
         const bytes = encodePayload(value);
         expect(bytes.constructor).toBe(Uint8Array);

@@ -1,5 +1,5 @@
 /** Every encoded value decodes to itself, and has exactly one encoding. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { codec, hasher } from "./support/cluster.ts";
 import { rebuildClient, rebuildPeer } from "./support/rebuild.ts";
@@ -40,8 +40,8 @@ function accepted<T>(decoded: Decoded<T>): T {
 }
 
 describe("peer messages", () => {
-  test.each(Object.entries({ ...arbPeer, ...arbState }))("%s round trips", (_type, arb) => {
-    fc.assert(
+  test.each(Object.entries({ ...arbPeer, ...arbState }))("%s round trips", async (_type, arb) => {
+    await fc.assert(
       fc.property(arb as fc.Arbitrary<PeerMessage | StateMessage>, (message) => {
         const frame = codec.encodePeer(message).slice();
         const decoded = accepted(codec.decodePeer(frame));
@@ -54,8 +54,8 @@ describe("peer messages", () => {
 });
 
 describe("Raft", () => {
-  test.each(Object.entries(arbRaft))("%s round trips", (_type, arb) => {
-    fc.assert(
+  test.each(Object.entries(arbRaft))("%s round trips", async (_type, arb) => {
+    await fc.assert(
       fc.property(arb as fc.Arbitrary<RaftMessage>, (message) => {
         const frame = raftCodec.encodePeer(message).slice();
         const decoded = accepted(raftCodec.decodePeer(frame));
@@ -66,8 +66,8 @@ describe("Raft", () => {
     );
   });
 
-  test.each(Object.entries(arbRaftRecord))("record %s round trips", (_type, arb) => {
-    fc.assert(
+  test.each(Object.entries(arbRaftRecord))("record %s round trips", async (_type, arb) => {
+    await fc.assert(
       fc.property(
         arb as fc.Arbitrary<RaftRecord>,
         (record) => void expect(raftCodec.decodeRecord(raftCodec.encodeRecord(record))).toStrictEqual(record),
@@ -89,8 +89,8 @@ describe("Raft", () => {
 });
 
 describe("Multi-Paxos", () => {
-  test.each(Object.entries(arbPaxos))("%s round trips", (_type, arb) => {
-    fc.assert(
+  test.each(Object.entries(arbPaxos))("%s round trips", async (_type, arb) => {
+    await fc.assert(
       fc.property(arb as fc.Arbitrary<PaxosMessage>, (message) => {
         const frame = paxosCodec.encodePeer(message).slice();
         const decoded = accepted(paxosCodec.decodePeer(frame));
@@ -101,8 +101,8 @@ describe("Multi-Paxos", () => {
     );
   });
 
-  test.each(Object.entries(arbPaxosRecord))("record %s round trips", (_type, arb) => {
-    fc.assert(
+  test.each(Object.entries(arbPaxosRecord))("record %s round trips", async (_type, arb) => {
+    await fc.assert(
       fc.property(
         arb as fc.Arbitrary<PaxosRecord>,
         (record) => void expect(paxosCodec.decodeRecord(paxosCodec.encodeRecord(record))).toStrictEqual(record),
@@ -122,8 +122,8 @@ describe("Multi-Paxos", () => {
 });
 
 describe("client messages", () => {
-  test.each(Object.entries(arbClient))("%s round trips", (_type, arb) => {
-    fc.assert(
+  test.each(Object.entries(arbClient))("%s round trips", async (_type, arb) => {
+    await fc.assert(
       fc.property(arb as fc.Arbitrary<ClientMessage>, (message) => {
         const frame = codec.encodeClient(message).slice();
         const decoded = accepted(codec.decodeClient(frame));
@@ -134,8 +134,8 @@ describe("client messages", () => {
     );
   });
 
-  test.each(Object.entries(arbToClient))("%s round trips", (_type, arb) => {
-    fc.assert(
+  test.each(Object.entries(arbToClient))("%s round trips", async (_type, arb) => {
+    await fc.assert(
       fc.property(arb as fc.Arbitrary<ReplicaToClientMessage>, (message) => {
         const frame = codec.encodeToClient(message);
         const decoded = accepted(codec.decodeToClient(frame));
@@ -159,8 +159,8 @@ describe("client messages", () => {
 });
 
 describe("stored values", () => {
-  test.each(Object.entries(arbRecord))("record %s round trips", (_type, arb) => {
-    fc.assert(
+  test.each(Object.entries(arbRecord))("record %s round trips", async (_type, arb) => {
+    await fc.assert(
       fc.property(arb as fc.Arbitrary<LogRecord>, (record) => {
         const bytes = codec.encodeRecord(record);
         const decoded = codec.decodeRecord(bytes);
@@ -171,8 +171,8 @@ describe("stored values", () => {
     );
   });
 
-  test("blocks round trip", () => {
-    fc.assert(
+  test("blocks round trip", async () => {
+    await fc.assert(
       fc.property(arbBlock, (block) => {
         const bytes = codec.encodeBlock(block);
         const decoded = codec.decodeBlock(bytes);
@@ -183,8 +183,8 @@ describe("stored values", () => {
     );
   });
 
-  test("receipts round trip", () => {
-    fc.assert(
+  test("receipts round trip", async () => {
+    await fc.assert(
       fc.property(arbReceipt, (receipt) => {
         const bytes = codec.encodeReceipt(receipt);
         const decoded = accepted(codec.decodeReceipt(bytes));
@@ -197,19 +197,19 @@ describe("stored values", () => {
 });
 
 describe("bundles and batches", () => {
-  test("round trip by themselves", () => {
-    fc.assert(
+  test("round trip by themselves", async () => {
+    await fc.assert(
       fc.property(arbBundle, (bundle) => void expect(accepted(codec.decodeBundle(bundle.bytes))).toStrictEqual(bundle)),
       RUNS,
     );
-    fc.assert(
+    await fc.assert(
       fc.property(arbBatch, (batch) => void expect(accepted(codec.decodeBatch(batch.bytes))).toStrictEqual(batch)),
       RUNS,
     );
   });
 
-  test("decoded payloads are views of the frame, in plain Uint8Arrays even when the frame is a Buffer", () => {
-    const [bundle] = fc.sample(arbBundle, { numRuns: 1, seed: 1 });
+  test("decoded payloads are views of the frame, in plain Uint8Arrays even when the frame is a Buffer", async () => {
+    const [bundle] = await fc.sample(arbBundle, { numRuns: 1, seed: 1 });
     const frame = Buffer.from(bundle?.bytes ?? []);
     const decoded = accepted(codec.decodeBundle(frame));
     expect(decoded.bytes.constructor).toBe(Uint8Array);
@@ -219,8 +219,8 @@ describe("bundles and batches", () => {
     }
   });
 
-  test("the pre-prepare of a proposal is a copy: a certificate that keeps it does not keep the batch", () => {
-    const [message] = fc.sample(arbPeer["pre-prepare"], { numRuns: 1, seed: 1 });
+  test("the pre-prepare of a proposal is a copy: a certificate that keeps it does not keep the batch", async () => {
+    const [message] = await fc.sample(arbPeer["pre-prepare"], { numRuns: 1, seed: 1 });
     if (message === undefined) throw new TypeError("one proposal expected");
     const frame = codec.encodePeer(message);
     const decoded = accepted(codec.decodePeer(frame));

@@ -1,5 +1,5 @@
 /** Small encodings are cut from shared buffers, but never overlap. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeOwnPayload, encodePayload, encodeResult } from "../src/index.ts";
 
@@ -11,9 +11,9 @@ const arbValue = fc.oneof(
   fc.array(fc.nat(), { maxLength: 40 }),
 );
 
-test("an encoding is not changed by later encodings, or by writes to another one", () => {
+test("an encoding is not changed by later encodings, or by writes to another one", async () => {
   const made: { readonly bytes: Uint8Array; readonly copy: Uint8Array }[] = [];
-  fc.assert(
+  await fc.assert(
     fc.property(arbValue, fc.boolean(), (value, result) => {
       const bytes = result ? encodeResult({ status: "ok", value }) : encodePayload(value);
       made.push({ bytes, copy: Uint8Array.from(bytes) });

@@ -76,7 +76,7 @@ export function* indented(body: string | Uint8Array): Steps<Buffer> {
   const json = typeof body === "string" ? Buffer.from(body) : Buffer.from(body.buffer, body.byteOffset, body.length);
   const parts: Buffer[] = [];
   let [rest, depth, previous, counted] = ["", 0, "", 0];
-  for (let at = 0; at < json.length; ) {
+  for (let at = 0; at < json.length;) {
     const token =
       json[at] === QUOTE ? json.toString("latin1", at, endOfString(json, at)) : String.fromCharCode(json[at] as number);
     at += token.length;

@@ -44,7 +44,7 @@ test.runIf(hasPrograms("dig"))(
     let isAsking = true;
     onTestFinished(() => void (isAsking = false));
     const asking = (async () => {
-      for (let index = 0; isAsking; ) {
+      for (let index = 0; isAsking;) {
         const answer = await client.get(`health/service/web?dc=dc2&index=${index}&wait=100ms`);
         index = answer.index || 0;
         for (const { Service } of answer.json ?? []) seen.add(Service.Address);

@@ -7,7 +7,7 @@ import type { Parcel } from "./parcels.ts";
 export async function load(old: Sql, holder: string, files: { cluster: string; key: string }): Promise<void> {
   await using client = await connect({ ...files, app });
   const page = "SELECT * FROM parcels WHERE holder = $1 AND id > $2 ORDER BY id LIMIT 200";
-  for (let after: string | undefined = ""; after !== undefined; ) {
+  for (let after: string | undefined = ""; after !== undefined;) {
     const rows: Parcel[] = await old(page, holder, after);
     const outcomes = await client.submitMany(
       rows.map(({ id, contents }) => ({ type: "register", label: id, contents })),

@@ -82,7 +82,7 @@ export class GrpcServer {
     this.#methods = new Map(methods.map((method) => [method.grpcPath, method]));
     this.#dispatcher = dispatcher;
     this.#server.on("session", awaitGreeting);
-    this.#server.on("stream", (stream, headers) => this.#serve(stream, headers));
+    this.#server.on("stream", (stream, headers) => this.#serve(stream as ServerHttp2Stream, headers));
   }
 
   accept(socket: Socket, peer: Peer): void {

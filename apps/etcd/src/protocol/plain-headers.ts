@@ -63,7 +63,7 @@ export class HeaderRewriter {
   /** @throws RangeError if the client breaks the protocol or a limit. */
   rewrite(chunk: Buffer): Buffer {
     const output: Buffer[] = [];
-    for (let at = 0; at < chunk.length || this.#missing === 0; ) {
+    for (let at = 0; at < chunk.length || this.#missing === 0;) {
       const piece = chunk.subarray(at, at + (this.#passing || this.#missing));
       at += piece.length;
       if (this.#passing > 0) {

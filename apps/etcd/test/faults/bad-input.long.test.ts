@@ -120,7 +120,7 @@ test("a client that stops reading its watches costs little memory, delays nobody
     await writer.call("KV.Compact", { revision: bound, physical: true });
   }
   const reached = new Map<unknown, number>();
-  for (let open = WATCHES; open > 0; ) {
+  for (let open = WATCHES; open > 0;) {
     const { watch_id, events = [], compact_revision } = await stalled.next();
     for (const { kv } of events) {
       expect(kv?.mod_revision).toBe((reached.get(watch_id) ?? 1) + 1);

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readSnapshot, type SnapshotOptions } from "../../src/import/snapshot.ts";
 import { toJson } from "../../src/protocol/json-codec.ts";
@@ -68,7 +68,7 @@ test("without the hash check, damage to the structure of pages gives no other er
   const pages = Math.floor(SNAPSHOT.length / PAGE_BYTES);
   const change = fc.tuple(fc.nat(pages - 1), fc.nat(80), fc.nat(255));
   const codes = new Set<unknown>();
-  for (const changes of fc.sample(fc.array(change, { minLength: 4 }), { seed: 30, numRuns: 100 })) {
+  for (const changes of await fc.sample(fc.array(change, { minLength: 4 }), { seed: 30, numRuns: 100 })) {
     const damaged = Buffer.from(SNAPSHOT);
     for (const [page, at, byte] of changes) damaged[page * PAGE_BYTES + at] = byte;
     await read(damaged, UNCHECKED).catch((error: { code?: string }) => codes.add(error.code));

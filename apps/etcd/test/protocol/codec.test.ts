@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decode, encode, encodeInSteps } from "../../src/protocol/binary-codec.ts";
 import { fromJson, splitObjects, toJson, toJsonInSteps } from "../../src/protocol/json-codec.ts";
@@ -41,7 +41,7 @@ function bytesOf(steps: Generator<number, Uint8Array[]>): Buffer {
   for (let step = steps.next(); ; step = steps.next()) if (step.done) return Buffer.concat(step.value);
 }
 
-test("both codecs agree with protobufjs's own encoder for every message", () => {
+test("both codecs agree with protobufjs's own encoder for every message", async () => {
   const types = DEFINITIONS.nestedArray
     .flatMap((space) => Object.keys(space.toJSON()["nested"] as object).map((name) => `${space.name}.${name}`))
     .filter((name) => /(Request|Response)$/.test(name));
@@ -61,11 +61,11 @@ test("both codecs agree with protobufjs's own encoder for every message", () => 
       expect(decode(schema, type.encode(type.fromObject(json)).finish())).toEqual(message);
       expect(fromJson(schema, JSON.stringify(json))).toEqual(message);
     };
-    fc.assert(fc.property(messageOf(schema, 0), agrees), SEED);
+    await fc.assert(fc.property(messageOf(schema, 0), agrees), SEED);
   }
 });
 
-test("random bytes give a message or an error for the client", () => {
+test("random bytes give a message or an error for the client", async () => {
   const survives = (input: Uint8Array): void => {
     try {
       decode(TXN, input);
@@ -73,7 +73,7 @@ test("random bytes give a message or an error for the client", () => {
       expect(error).toBeInstanceOf(EtcdError);
     }
   };
-  fc.assert(fc.property(fc.uint8Array({ max: 0x22, maxLength: 24 }), survives), { ...SEED, numRuns: 5_000 });
+  await fc.assert(fc.property(fc.uint8Array({ max: 0x22, maxLength: 24 }), survives), { ...SEED, numRuns: 5_000 });
 });
 
 test("a transaction that is nested deeper than a valid one is refused before the stack overflows", () => {

@@ -80,8 +80,8 @@ test("a stream that is not read holds back its sender, but no other call", async
   expect(await statusOf(rawCall(session, RANGE))).toBe("0");
 });
 
-// Node 20 has no option to raise its limit of 1,000.
-const CANCELS = process.versions.node.startsWith("20.") ? 900 : 3_000;
+// This is above the limit of 1,000 that Node has by default.
+const CANCELS = 3_000;
 
 test("a connection survives many cancelled calls, and each is aborted", async () => {
   const calls: Call[] = [];

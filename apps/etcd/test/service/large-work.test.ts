@@ -21,7 +21,7 @@ test("a large deletion takes many slots, becomes visible at once, and holds up o
   ]);
   const later = etcd.put("k/1", "again");
   expect(bench.apply({ type: "renew", ids: ["0000000000000001"], sentAt: 0 }).lifetimes).toEqual([60_000]);
-  for (let keys = etcd.meta().keys; keys > 3 * SLOT_WORK_MAX; ) {
+  for (let keys = etcd.meta().keys; keys > 3 * SLOT_WORK_MAX;) {
     const { header, count } = await etcd.range("\0", "\0", { count_only: true });
     expect([header!.revision!, count, watch.events().length]).toEqual([before, 1_000, 0]);
     const left = etcd.meta().keys; // The question takes one slot.

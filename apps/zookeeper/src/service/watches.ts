@@ -71,7 +71,7 @@ export class Watches<Watcher> {
       this.remove(watcher, path, FIRES[event] & ONCE);
     }
     if (this.#recursive === 0 || event === EVENT.CHILDREN_CHANGED) return fired;
-    for (let above = path; above !== "/"; ) {
+    for (let above = path; above !== "/";) {
       above = parentOf(above);
       for (const [watcher, kinds] of this.#byPath.get(above) ?? [])
         if ((kinds & WATCH.RECURSIVE) !== 0) fired.add(watcher);

@@ -163,7 +163,7 @@ export async function fetchNew(round: Round): Promise<void> {
     if (code !== "BLOCKS_PRUNED" && !failures.has(replica)) round.onProblem(`replica ${replica}: ${message}`);
     failures.set(replica, error as NarsesError);
   };
-  for (let known = -1; known < failures.size; ) {
+  for (let known = -1; known < failures.size;) {
     known = failures.size;
     const left = round.replicas.filter((replica) => !failures.has(replica));
     if (await copyFromQuickest(round, left, target, onFailure)) return;

@@ -37,7 +37,7 @@ const checksum = (seq: number, block: Uint8Array): number => crc32(block, crc32(
 /** Returns how many of the ascending numbers are at most `seq`. */
 function countUpTo(firsts: readonly number[], seq: number): number {
   let low = 0;
-  for (let high = firsts.length; low < high; ) {
+  for (let high = firsts.length; low < high;) {
     const middle = (low + high) >>> 1;
     if ((firsts[middle] ?? Infinity) <= seq) low = middle + 1;
     else high = middle;
@@ -91,7 +91,7 @@ function readSegment(directory: string, first: number, onDamage?: (problem: stri
       { file },
     );
   const blocks: Uint8Array[] = [];
-  for (let at = PRELUDE_BYTES; at < bytes.length; ) {
+  for (let at = PRELUDE_BYTES; at < bytes.length;) {
     const seq = first + blocks.length;
     const end = at + FRAME_BYTES + (at + FRAME_BYTES > bytes.length ? 0 : bytes.readUInt32BE(at));
     const block = new Uint8Array(bytes.subarray(at + FRAME_BYTES, end));

@@ -100,7 +100,7 @@ async function giveTo(replica: number, caller: Caller, job: Job, onLeft: (blocks
     const added = first === undefined ? 0 : first.left - left;
     return { replica, outcome, added, unkept, ...(problem !== undefined && { problem }) };
   };
-  for (let called = await call(greeting, Math.min(timeoutMs, CONNECT_MS)); ; ) {
+  for (let called = await call(greeting, Math.min(timeoutMs, CONNECT_MS)); ;) {
     signal.throwIfAborted();
     const answer = called.problem === undefined ? handOverAnswer.safeParse(called.value).data : undefined;
     const isLate = Date.now() - progressedMs > (first === undefined ? Math.min(timeoutMs, CONNECT_MS) : timeoutMs);

@@ -51,7 +51,7 @@ export async function* quickestBlocks(
     });
   try {
     let coming = askFrom(first, RUN_BLOCKS_MIN);
-    for (let seq = first; seq <= last; ) {
+    for (let seq = first; seq <= last;) {
       const { blocks, nextLength } = await coming;
       seq += blocks.length;
       if (seq <= last) coming = askFrom(seq, nextLength);

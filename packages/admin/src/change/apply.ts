@@ -207,7 +207,7 @@ async function resumeOnlyStep(job: Job, refusal: unknown): Promise<Applied> {
 
 async function applySteps(job: Job): Promise<Applied> {
   const { client, plan } = job;
-  for (let progressedMs = Date.now(); ; ) {
+  for (let progressedMs = Date.now(); ;) {
     const epochsBefore = client.epochs.count;
     try {
       const applied = await applyNext(job);

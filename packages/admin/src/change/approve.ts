@@ -178,7 +178,7 @@ async function signOpen({ plan, withdrawn, mailboxes: asked }: Standing, job: Ap
 /** Approves a plan from its `first` standing on. If another approver gets in between, it looks again. */
 export async function approveFrom(first: Standing, job: Approving): Promise<Approved> {
   const { epochs, connect } = job;
-  for (let standing = first; ; ) {
+  for (let standing = first; ;) {
     const { plan } = standing;
     if (fateOf(epochs, plan).state === "applied") {
       // The history may still be on its way to the new members.

@@ -131,7 +131,7 @@ class Run<Op> {
     const { unit } = this.#request;
     const periodMs = (1_000 * unit) / operationsPerSecond;
     const running = new Set<Promise<void>>();
-    for (let i = 0, dueMs = this.#startMs; !this.#over; ) {
+    for (let i = 0, dueMs = this.#startMs; !this.#over;) {
       for (; dueMs <= performance.now() && !this.#over; dueMs += periodMs, i++) {
         if (this.#issued - this.#operations - this.#failed + unit > BACKLOG_MAX) {
           this.#shed += unit;

@@ -6,7 +6,7 @@ import { freeBytesOf, openFilesLimit, shareOpenFiles } from "@narses/host";
 import { count } from "../table.ts";
 import { attempt, finding, type Finding } from "./finding.ts";
 
-const NODE_RECOMMENDED = 24;
+const NODE_REQUIRED = 26;
 const SYNCS = 21;
 /** An operation waits for three syncs in a row, so a slower disk dominates its latency. */
 const SYNC_SLOW_MS = 20;
@@ -16,14 +16,11 @@ const SPACE_LOW_BYTES = 2 * 2 ** 30;
 
 export function checkNode(version: string): Finding {
   const [major = 0, minor = 0] = version.split(".").map(Number);
-  if (major >= NODE_RECOMMENDED) return finding("node", "ok", version);
-  if ((major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major === 23)
-    return finding("node", "ok", `${version}; Node ${NODE_RECOMMENDED} needs less CPU time`);
-  return finding(
-    "node",
-    "failure",
-    `${version} is not supported; install Node ${NODE_RECOMMENDED}, or at least 20.19 or 22.12`,
-  );
+  if (major >= NODE_REQUIRED) return finding("node", "ok", version);
+  // Scripts rely on the exit status of `doctor`, so a version that an earlier release supported is no failure.
+  const wasSupported = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22;
+  const text = `${version} is not supported; install Node ${NODE_REQUIRED} or later`;
+  return finding("node", wasSupported ? "warning" : "failure", text);
 }
 
 async function checkDatabase(): Promise<Finding> {
@@ -79,7 +76,7 @@ function checkSyncs(directory: string): Finding {
   const times: number[] = [];
   try {
     const file = openSync(join(scratch, "syncs"), "w");
-    for (const untilMs = performance.now() + SYNCS_MS; times.length < SYNCS && performance.now() < untilMs; ) {
+    for (const untilMs = performance.now() + SYNCS_MS; times.length < SYNCS && performance.now() < untilMs;) {
       const startedMs = performance.now();
       writeSync(file, new Uint8Array(512));
       fdatasyncSync(file);

@@ -73,7 +73,7 @@ export function writeNewFile(file: string, text: string, write: Write = writeSyn
 }
 
 export function writeWhole(descriptor: number, bytes: Uint8Array, write: Write): void {
-  for (let at = 0; at < bytes.length; ) at += write(descriptor, bytes, at);
+  for (let at = 0; at < bytes.length;) at += write(descriptor, bytes, at);
 }
 
 /** Creates and fills `path`. An error names `file`. */

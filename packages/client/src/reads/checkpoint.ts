@@ -108,7 +108,7 @@ export async function requestCheckpoint(request: CheckpointRequest): Promise<Che
       : holders().includes(request.replica);
   const problem = isHeld() || head >= target ? undefined : await fillUpTo(request, target);
   if (problem !== undefined) return { seq, replicas: [], problem };
-  for (const untilMs = timers.now() + timeoutMs; !isHeld() && reports.length > 0 && timers.now() < untilMs; ) {
+  for (const untilMs = timers.now() + timeoutMs; !isHeld() && reports.length > 0 && timers.now() < untilMs;) {
     await new Promise<void>((resolve) => void timers.set(POLL_MS, resolve));
     reports = await reportsOf(request);
   }

@@ -118,7 +118,7 @@ export class SnapshotReader {
         return { passed, order, isAll: order.next === undefined };
       });
     };
-    for (let coming = askFrom(start); coming !== undefined; ) {
+    for (let coming = askFrom(start); coming !== undefined;) {
       const { passed, order } = await coming;
       coming = askFrom(order); // The next pages are fetched while these are written.
       yield* passed;

@@ -20,7 +20,7 @@ export async function fetchLargePage(
     });
   if (size < 1 || size > STATE_PAGE_BYTES_MAX) throw invalid();
   const page = new Uint8Array(size);
-  for (let offset = 0; offset < size; ) {
+  for (let offset = 0; offset < size;) {
     const [slice] = await ask({ part: "slice", bucket, offset });
     const left = size - offset;
     if (slice === undefined || slice.length > left || slice.length < Math.min(left, STATE_CHUNK_BYTES_MAX))

@@ -170,7 +170,7 @@ export class EngineCluster extends LogCluster<Crash["message"]> {
   /** Runs turns until the replica produces no more inputs for itself. Those inputs take no message delay. */
   #give(id: ReplicaId, first: readonly Input<Crash>[]): void {
     const { engine, disk } = this.#node(id);
-    for (let inputs = first; inputs.length > 0; ) {
+    for (let inputs = first; inputs.length > 0;) {
       const effects = inputs.flatMap((input) => engine.step(input));
       const writes = effects.filter((effect) => effect.type === "persist");
       disk.push(...writes.map(({ record }) => record));

@@ -215,7 +215,7 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
 
   /** Runs turns until the replica produces no more inputs for itself. Its own votes take no message delay. */
   #turn(node: Node, first: readonly Input[]): void {
-    for (let inputs = first; inputs.length > 0; ) {
+    for (let inputs = first; inputs.length > 0;) {
       const effects: Effect[] = [];
       for (const input of inputs) {
         if (input.type === "message") this.#check(node, input.message);

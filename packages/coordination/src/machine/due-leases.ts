@@ -30,7 +30,7 @@ export function* dueIn(store: OrderedReader, list: string, now: number): Generat
 /** Returns all lists in the order of their names. */
 function listsIn(store: OrderedReader): string[] {
   const lists: string[] = [];
-  for (let from = LANE_LISTS; ; ) {
+  for (let from = LANE_LISTS; ;) {
     const [key] = store.keys({ from, to: COMMON_LIST, limit: 1 });
     if (key === undefined) return [...lists, COMMON_LIST];
     const name = key.slice(0, LANE_LISTS.length + LANE_DIGITS);

@@ -130,7 +130,7 @@ function unwritten(
   { limit, reverse }: KeyBounds,
 ): readonly string[] {
   const found: string[] = [];
-  for (let rest = range; found.length < limit; ) {
+  for (let rest = range; found.length < limit;) {
     const page = keysOfStore(base, { ...rest, limit: RANGE_LIMIT_MAX });
     found.push(...page.filter((key) => !writes.has(key)));
     const last = page.at(-1);

@@ -60,7 +60,7 @@ export function findReply(bytes: Uint8Array, bundleDigest: Digest): KeptReply | 
   const wanted = fromHex(bundleDigest);
   const data = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let found: KeptReply | undefined;
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     if (start + HEADER_BYTES > bytes.length) throw corrupt();
     const results: Uint8Array[] = [];
     let at = start + HEADER_BYTES;
@@ -91,7 +91,7 @@ export function findReply(bytes: Uint8Array, bundleDigest: Digest): KeptReply | 
 export function blocksOfReplies(bytes: Uint8Array): readonly SeqNum[] {
   const data = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const found: SeqNum[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     if (at + HEADER_BYTES > bytes.length) throw corrupt();
     found.push(seqNum(Number(data.getBigUint64(at + 32))));
     const results = data.getUint32(at + 44);

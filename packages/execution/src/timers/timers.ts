@@ -103,7 +103,7 @@ export function dueTimers(state: StateReader, time: number, limit: number): read
 
 /** Yields every timer, earliest first. */
 export function* allTimers(state: StateReader): Generator<Timer> {
-  for (let after: string | undefined = ""; after !== undefined; ) {
+  for (let after: string | undefined = ""; after !== undefined;) {
     const keys: readonly string[] = indexedKeys(state, INDEX, keyBounds({ after, limit: RANGE_LIMIT_MAX }));
     yield* keys.flatMap((key) => readTimer(state, key.slice(TIME_DIGITS)) ?? []);
     after = keys[RANGE_LIMIT_MAX - 1];

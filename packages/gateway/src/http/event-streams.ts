@@ -155,7 +155,7 @@ export class EventStreams {
 /** Sends events until the consumer is gone or the hub fails. It never rejects. */
 async function send(outlet: Outlet, hub: EventHub, start: EventCursor, mayShow: MayShow): Promise<void> {
   try {
-    for (let cursor = start; !outlet.signal.aborted; ) {
+    for (let cursor = start; !outlet.signal.aborted;) {
       const { events, next } = await untilAborted(hub.read(cursor, READ_MS), outlet.signal);
       cursor = next;
       const text = events.map((event) => `id: ${hub.idOf(event)}\ndata: ${event.text}\n\n`).join("");

@@ -19,7 +19,7 @@ interface Element {
 /** Splits one level of DER. */
 function elementsOf(bytes: Buffer): Element[] {
   const elements: Element[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const size = bytes.readUInt8(at + 1);
     const start = at + 2 + Math.max(0, size - 0x80);
     const end = start + (size < 0x80 ? size : bytes.readUIntBE(at + 2, size - 0x80));

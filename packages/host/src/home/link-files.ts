@@ -50,7 +50,7 @@ export function linkFilesOf(file: ClusterConfig, start: number, bytesMax: number
   const { links = [] } = file;
   const clusterId = clusterIdOf(file);
   const files: LinkFile[] = [];
-  for (let from = start; from < links.length; ) {
+  for (let from = start; from < links.length;) {
     const end = Math.max(from + 1, endOfFitting(links, from, bytesMax));
     files.push({ version: 1, clusterId, after: file.epoch + from, links: links.slice(from, end) });
     from = end;

@@ -59,7 +59,7 @@ export const callsForRepair = (error: unknown): error is NarsesError =>
 /** @throws NarsesError DATA_CORRUPT if the replica cannot run with the damage, and the errors of `openHeads`. */
 export async function openRepairedStores(options: StoresOptions): Promise<OpenStores> {
   let cause = options.damage.takePending();
-  for (let repairs = 0; ; ) {
+  for (let repairs = 0; ;) {
     if (cause !== undefined) {
       await repair(options, cause);
       repairs++;

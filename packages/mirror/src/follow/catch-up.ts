@@ -107,7 +107,7 @@ async function stageAll(
   };
   try {
     let coming: Promise<Verified> | undefined;
-    for (let done = 0; done < names.length; ) {
+    for (let done = 0; done < names.length;) {
       const { pages, bytes } = await (coming ?? fetchFrom(reader, missing, done));
       for (const page of pages) verified.set(names[done++] ?? 0, page);
       if (done < names.length) coming = fetchFrom(reader, missing, done);

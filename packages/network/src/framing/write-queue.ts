@@ -82,7 +82,7 @@ export class WriteQueue {
     const bytes = Math.min(this.#bytes, WRITE_BYTES_MAX);
     const buffer = allocate(head + bytes + tail);
     const end = head + bytes;
-    for (let filled = head; filled < end; ) {
+    for (let filled = head; filled < end;) {
       const frame = this.#frames.first() ?? this.#admitBulk();
       if (frame === undefined) break;
       filled = this.#copy(frame, buffer, filled, end);

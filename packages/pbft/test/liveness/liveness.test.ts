@@ -2,7 +2,7 @@
  * Tests the liveness of whole clusters. Soon after the network heals every request is served, whatever the network did
  * before and whatever f replicas do.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { replicaId, view } from "@narses/core";
 import { BOTH_FORMS, under, viewChangeOf } from "../support/helpers.ts";
@@ -39,8 +39,8 @@ const badUntil = (gst: number, random: () => number): Delay => {
 describe.each(BOTH_FORMS)("after the network heals (profile %s)", (profile) => {
   const { viewChangeOf } = under(profile);
 
-  test("every request that a correct replica holds is executed everywhere within 2(f + 2) views at the longest timeouts, while f silent replicas ask for arbitrary views", () => {
-    fc.assert(
+  test("every request that a correct replica holds is executed everywhere within 2(f + 2) views at the longest timeouts, while f silent replicas ask for arbitrary views", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(4, 5, 6, 7),
         fc.integer({ min: 50, max: 400 }),

@@ -2,7 +2,7 @@
  * Tests timestamps: what a backup accepts, what a primary proposes, and how a replica learns that its own clock is
  * wrong.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Effect } from "@narses/core";
 import {
@@ -50,8 +50,8 @@ describe("a fresh proposal", () => {
     expect(b.status().view).toBe(0);
   });
 
-  test("is accepted if its timestamp is in [received − delay·2^k − precision, received + precision], for any limits", () => {
-    fc.assert(
+  test("is accepted if its timestamp is in [received − delay·2^k − precision, received + precision], for any limits", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 9_999 }),
         fc.nat(9_999),

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { primaryOf, view, type View } from "@narses/core";
 import {
@@ -25,8 +25,8 @@ const arbView = fc.oneof(fc.nat(8), fc.maxSafeNat()).map(view);
 const arbCluster = fc.integer({ min: 1, max: 13 }).map((n) => configOf(0, n));
 
 describe("contract", () => {
-  test("1 monotonicity: whatever is asked and whatever begins, the view never falls, and `active` ends only with a higher view", () => {
-    fc.assert(
+  test("1 monotonicity: whatever is asked and whatever begins, the view never falls, and `active` ends only with a higher view", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(20).map(view))), (steps) => {
         const s = freshSynchroniser(view(0), true);
         for (const [begins, target] of steps) {
@@ -42,8 +42,8 @@ describe("contract", () => {
     );
   });
 
-  test("2 validity: f Byzantine replicas that name arbitrary views move nobody past the highest view of a correct replica", () => {
-    fc.assert(
+  test("2 validity: f Byzantine replicas that name arbitrary views move nobody past the highest view of a correct replica", async () => {
+    await fc.assert(
       fc.property(
         arbCluster,
         fc.array(arbView, { maxLength: 13 }),
@@ -60,8 +60,8 @@ describe("contract", () => {
     );
   });
 
-  test("4 joint entry: f + 1 others in v or beyond take every replica at least to v", () => {
-    fc.assert(
+  test("4 joint entry: f + 1 others in v or beyond take every replica at least to v", async () => {
+    await fc.assert(
       fc.property(
         arbCluster,
         fc.integer({ min: 1, max: 1_000 }),
@@ -106,8 +106,8 @@ describe("contract", () => {
     expect(slots).toBe(5);
   });
 
-  test("7 recovery: timeouts never shrink below twice what a slot takes", () => {
-    fc.assert(
+  test("7 recovery: timeouts never shrink below twice what a slot takes", async () => {
+    await fc.assert(
       fc.property(fc.nat(20), fc.nat(5_000), (backoff, took) => {
         const config = configOf(0, 4, { backoffExponentMax: 20 });
         const s = { ...freshSynchroniser(view(0), true), backoff };
@@ -236,8 +236,8 @@ const lcg =
     (seed = (seed * 1_103_515_245 + 12_345) % 2 ** 31) / 2 ** 31;
 
 describe("after GST", () => {
-  test("all correct replicas soon and repeatedly share a correct primary's view for longer than its commit time, while f Byzantine replicas ask for arbitrary views", () => {
-    fc.assert(
+  test("all correct replicas soon and repeatedly share a correct primary's view for longer than its commit time, while f Byzantine replicas ask for arbitrary views", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 3 }),
         fc.integer({ min: 1, max: 12 }),

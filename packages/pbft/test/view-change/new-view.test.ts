@@ -1,6 +1,6 @@
 /** Tests NEW-VIEW: choosing its proposals O, validating it and installing it (PBFT §4.4). */
 import { describe, expect, test } from "vitest";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   epoch,
   InvariantViolation,
@@ -103,7 +103,7 @@ describe.each(BOTH_FORMS)("selecting O (profile %s)", (profile) => {
     expect(() => selectProposals([])).toThrow(InvariantViolation);
   });
 
-  test("does not depend on the order of V; every certified slot is kept, every slot of (min-s, max-s] is there once", () => {
+  test("does not depend on the order of V; every certified slot is kept, every slot of (min-s, max-s] is there once", async () => {
     const slots = fc.uniqueArray(
       fc.record({ seq: fc.integer({ min: 1, max: 4 }), view: fc.integer({ min: 0, max: 3 }) }),
       { selector: (s) => s.seq, maxLength: 4 },
@@ -111,32 +111,36 @@ describe.each(BOTH_FORMS)("selecting O (profile %s)", (profile) => {
     const viewChange = fc.record({ sender: fc.integer({ min: 0, max: 3 }), slots });
     // Quorum intersection guarantees one digest per view and slot.
     const digestAt = (v: number, n: number): ReturnType<typeof digestOf> => digestOf(`d ${v} ${n}`);
-    fc.assert(
-      fc.property(fc.array(viewChange, { minLength: 3, maxLength: 4 }), fc.infiniteStream(fc.nat()), (list, order) => {
-        const vcs = list.map((vc) =>
-          viewChangeOf(
-            vc.sender,
-            9,
-            [...vc.slots].sort((x, y) => x.seq - y.seq).map((s) => p(s.view, s.seq, digestAt(s.view, s.seq))),
-          ),
-        );
-        const { proposals } = select(...vcs);
-        const shuffled = vcs
-          .map((vc) => ({ vc, key: order.next().value as number }))
-          .sort((x, y) => x.key - y.key)
-          .map((x) => x.vc);
-        expect(select(...shuffled).proposals).toEqual(proposals);
-        const highest = new Map<number, number>();
-        for (const { slots: all } of list)
-          for (const s of all) highest.set(s.seq, Math.max(s.view, highest.get(s.seq) ?? -1));
-        const max = Math.max(0, ...highest.keys());
-        expect(proposals).toEqual(
-          Array.from({ length: max }, (_, i) => {
-            const v = highest.get(i + 1);
-            return { seq: i + 1, digest: v === undefined ? NULL_DIGEST : digestAt(v, i + 1) };
-          }),
-        );
-      }),
+    await fc.assert(
+      fc.property(
+        fc.array(viewChange, { minLength: 3, maxLength: 4 }),
+        fc.iterator(fc.nat(), { minLength: Infinity }),
+        (list, order) => {
+          const vcs = list.map((vc) =>
+            viewChangeOf(
+              vc.sender,
+              9,
+              [...vc.slots].sort((x, y) => x.seq - y.seq).map((s) => p(s.view, s.seq, digestAt(s.view, s.seq))),
+            ),
+          );
+          const { proposals } = select(...vcs);
+          const shuffled = vcs
+            .map((vc) => ({ vc, key: order.next().value as number }))
+            .sort((x, y) => x.key - y.key)
+            .map((x) => x.vc);
+          expect(select(...shuffled).proposals).toEqual(proposals);
+          const highest = new Map<number, number>();
+          for (const { slots: all } of list)
+            for (const s of all) highest.set(s.seq, Math.max(s.view, highest.get(s.seq) ?? -1));
+          const max = Math.max(0, ...highest.keys());
+          expect(proposals).toEqual(
+            Array.from({ length: max }, (_, i) => {
+              const v = highest.get(i + 1);
+              return { seq: i + 1, digest: v === undefined ? NULL_DIGEST : digestAt(v, i + 1) };
+            }),
+          );
+        },
+      ),
       { numRuns: 300 },
     );
   });

@@ -191,7 +191,7 @@ export class EpochManager<Instance extends ReplicaInstance> {
   /** The members may change again meanwhile. The handover then begins anew with the later ones. */
   async #handOver(epoch: number, offer: BlockOffer | undefined, signal: AbortSignal): Promise<void> {
     const { epochs, logger } = this.#host;
-    for (let known = 0; known < epochs.count && !signal.aborted; ) {
+    for (let known = 0; known < epochs.count && !signal.aborted;) {
       known = epochs.count;
       const round = new AbortController();
       const end = (): void => round.abort();

@@ -88,7 +88,7 @@ export class Fetch {
   pump(): void {
     const { sources, now } = this.#options;
     const quickestFirst = sources.toSorted((a, b) => a.pace.usual - b.pace.usual || a.replica - b.replica);
-    for (let asked = true; asked && !this.#over; ) {
+    for (let asked = true; asked && !this.#over;) {
       asked = false;
       let quickest: DonorState | undefined;
       // One request per donor per round spreads the load. A donor that would be late gets only what the others leave.

@@ -17,7 +17,7 @@ async function lastBefore(blocks: Store, held: readonly Blocks[], beforeMs: numb
   for (const { first, last } of held) {
     if (!(await isEarlier(first))) break;
     found = first;
-    for (let upper = last; found < upper; ) {
+    for (let upper = last; found < upper;) {
       const middle = Math.ceil((found + upper) / 2);
       if (await isEarlier(middle)) found = middle;
       else upper = middle - 1;

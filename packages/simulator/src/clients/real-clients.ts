@@ -154,7 +154,7 @@ export class RealClients {
     this.epochs = client.epochs;
     if (!this.options.isPruned) this.follow(client).catch((error: unknown) => this.fail(error));
     // The last write begins after the faults have ended, so that it shows new progress.
-    for (let isLast = false; !isLast; ) {
+    for (let isLast = false; !isLast;) {
       await this.sleep(random.exponential(WRITE_MEAN_US));
       isLast = this.world.healed;
       const { result, seq, block, receipt } = await client.submit({ announce: true });

@@ -41,7 +41,7 @@ export async function hunt(sandbox: Sandbox, mutation: Mutation, recordedSeed?: 
   let seeds = 0;
 
   async function search(first: number, last: number): Promise<Kill | undefined> {
-    for (let next = first; next <= last; ) {
+    for (let next = first; next <= last;) {
       const failure = await firstFailure(sandbox, mutation, next, last);
       seeds += (failure?.seed ?? last) - next + 1;
       if (failure === undefined) break;

@@ -51,7 +51,7 @@ export class Stream {
   write(bytes: Uint8Array): void {
     const { network, random, from, to, nowMs, onFrame, onBroken } = this.options;
     const whole = random.chance(0.8);
-    for (let at = 0; at < bytes.length && !this.closed; ) {
+    for (let at = 0; at < bytes.length && !this.closed;) {
       const length = whole ? bytes.length : random.int(1, random.pick(PIECE_BYTES_MAX));
       const piece = bytes.subarray(at, at + length);
       at += piece.length;

@@ -97,7 +97,7 @@ export class Database {
     const { gte, lte, withoutEnd = false, reverse = false, limit = Infinity, values = true } = scan;
     const end = withoutEnd ? { lt: lte } : { lte };
     let last: Uint8Array | undefined;
-    for (let left = limit; left > 0; ) {
+    for (let left = limit; left > 0;) {
       const isFirst = last === undefined;
       const rest = last && (reverse ? { gte, lt: last } : { gt: last, ...end });
       const options = { ...(rest ?? { gte, ...end }), reverse, values, highWaterMarkBytes: READ_BATCH_BYTES };

@@ -87,7 +87,7 @@ export class Manifest {
       this.#end = 0;
       this.#hasCounters = false;
     }
-    for (let bytesMax = STEP_BYTES, isLast = false; !isLast; ) {
+    for (let bytesMax = STEP_BYTES, isLast = false; !isLast;) {
       const from = this.#end - (this.#end % BLOCK_BYTES);
       const part = partOf(directory, name, from, bytesMax);
       if (part === undefined) throw fileDamaged(directory, "CURRENT", 0);

@@ -90,7 +90,7 @@ export function emptyTable(): Buffer {
 
 /** Finds the data blocks without the index, by their checksums. It stops at the first damaged one. */
 function* leadingBlocks(table: Buffer): Generator<Handle> {
-  for (let offset = 0; ; ) {
+  for (let offset = 0; ;) {
     const rest = table.subarray(offset);
     const length = checkedPrefix(rest.subarray(0, -4), (sum, bytes) => sum === rest.readUInt32LE(bytes));
     if (length === undefined) return;

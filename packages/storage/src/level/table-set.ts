@@ -28,7 +28,7 @@ export class TableSet {
   /** Returns the tables that may hold a key from `lowest` to `highest`. */
   overlapping(lowest: string, highest: string): readonly Table[] {
     let from = 0;
-    for (let to = this.#reach.length; from < to; ) {
+    for (let to = this.#reach.length; from < to;) {
       const middle = (from + to) >>> 1;
       if ((this.#reach[middle] ?? "") < lowest) from = middle + 1;
       else to = middle;

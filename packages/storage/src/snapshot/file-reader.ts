@@ -100,7 +100,7 @@ class Reading implements SnapshotFile {
       );
     }
     const taken = new Uint8Array(length);
-    for (let done = 0; done < length; ) {
+    for (let done = 0; done < length;) {
       if (this.#at === this.#chunk.length) await this.#next();
       const some = this.#chunk.subarray(this.#at, this.#at + length - done);
       taken.set(some, done);

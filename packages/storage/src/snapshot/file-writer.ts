@@ -124,7 +124,7 @@ class Writing implements SnapshotWriter {
 
   async #writeAt(offset: number, bytes: Uint8Array): Promise<void> {
     await this.#disk(async () => {
-      for (let at = 0; at < bytes.length; )
+      for (let at = 0; at < bytes.length;)
         at += (await this.#handle?.write(bytes, at, bytes.length - at, offset + at))?.bytesWritten ?? 0;
     });
   }

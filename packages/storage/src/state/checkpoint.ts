@@ -130,7 +130,7 @@ export class KeptCheckpoint implements StateCheckpoint, LiveSubpages {
     const target = valueName(bucket, this.#hasher.sha256(new TextEncoder().encode(key)));
     const page = await this.page(bucket);
     const subpages: Uint8Array[] = [];
-    for (let next = stepTowards(this.#hasher, bucket, page, target); next !== undefined; ) {
+    for (let next = stepTowards(this.#hasher, bucket, page, target); next !== undefined;) {
       const subpage = await this.#read(next.name, next.hash);
       subpages.push(subpage);
       next = stepTowards(this.#hasher, next.name, subpage, target);

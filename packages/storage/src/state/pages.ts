@@ -146,7 +146,7 @@ export class Pages {
       for (let at = PAGE_HEADER_BYTES; at < length; at += entryBytes(words, start + at)) starts.push(at);
     }
     let from = 0;
-    for (let to = starts.length; from < to; ) {
+    for (let to = starts.length; from < to;) {
       const middle = (from + to) >>> 1;
       if (orderOf(words, start + (starts[middle] ?? 0), key) < 0) from = middle + 1;
       else to = middle;

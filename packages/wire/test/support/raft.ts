@@ -1,5 +1,5 @@
 /** One fixed valid value of every frame and record of Raft, and arbitrary ones. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   replicaId,
   seqNum,

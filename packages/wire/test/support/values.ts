@@ -1,5 +1,5 @@
 /** fast-check arbitraries of valid values of every type that has a layout. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   digest,
   NODES_PER_FETCH_MAX,

@@ -42,7 +42,7 @@ async function writeJournal(
     let transactions = 0;
     const write = (text: string): void => {
       const bytes = Buffer.from(text);
-      for (let done = 0; done < bytes.length; )
+      for (let done = 0; done < bytes.length;)
         done += writeSync(descriptor, bytes, done, bytes.length - done, at + done);
       at += bytes.length;
     };
