@@ -387,6 +387,11 @@ const USERS: readonly Risk[] = [
       ...testsOf("narses", "checkout"),
     ],
   },
+  {
+    name: "Tracing does not work with an installed OpenTelemetry SDK.",
+    when: [...inside("packages/host/src/telemetry/", "open-telemetry.ts otel-environment.ts"), "package.json"],
+    run: long("test/package/", "tracing"),
+  },
 ];
 
 const LEDGER: readonly Risk[] = [

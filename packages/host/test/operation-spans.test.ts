@@ -7,7 +7,7 @@ import { connect, type Client } from "@narses/client";
 import type { OperationSpan, OperationTracer, StateMachine } from "@narses/core";
 import { createMemoryNetwork } from "@narses/network";
 import { context, ROOT_CONTEXT, trace, type ContextManager } from "@opentelemetry/api";
-import { BasicTracerProvider, type ReadableSpan } from "@opentelemetry/sdk-trace-base";
+import { TracerProvider, type ReadableSpan } from "@opentelemetry/sdk-trace";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { startCollector } from "../../../test/support/otlp-collector.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
@@ -229,7 +229,7 @@ describe("with OpenTelemetry", () => {
     const collector = await startCollector();
     cleanups.push(() => collector.close());
     const tracer = await openWith({ OTEL_EXPORTER_OTLP_ENDPOINT: collector.endpoint });
-    const payment = new BasicTracerProvider().getTracer("shop").startSpan("payment");
+    const payment = new TracerProvider().getTracer("shop").startSpan("payment");
     const during = trace.setSpan(ROOT_CONTEXT, payment);
     const manager: ContextManager = {
       active: () => during,

@@ -14,6 +14,7 @@ const DEFAULTS: ExportSettings = {
   compression: "none",
   timeoutMillis: SPANS_TIMEOUT_MS,
   ratio: 1,
+  batch: {},
 };
 
 afterEach(() => void vi.unstubAllEnvs());
@@ -27,6 +28,10 @@ test.each<[Variables, Partial<ExportSettings>]>([
   [{ OTEL_TRACES_SAMPLER: "ALWAYS_OFF" }, { ratio: 0 }],
   [{ OTEL_TRACES_SAMPLER: "ParentBased_TraceIdRatio", OTEL_TRACES_SAMPLER_ARG: "0.25" }, { ratio: 0.25 }],
   [{ OTEL_TRACES_SAMPLER: "traceidratio", OTEL_TRACES_SAMPLER_ARG: " " }, {}],
+  [
+    { OTEL_BSP_SCHEDULE_DELAY: "0", OTEL_BSP_MAX_QUEUE_SIZE: "9" },
+    { batch: { scheduledDelayMillis: 0, maxQueueSize: 9 } },
+  ],
 ])("%j gives %j", (variables, settings) => {
   expect(exportSettingsOf(variables, expect.unreachable)).toEqual({ ...DEFAULTS, ...settings });
 });
@@ -37,6 +42,7 @@ test.each([
   ["OTEL_TRACES_SAMPLER", "not_always_off"],
   ["OTEL_EXPORTER_OTLP_PROTOCOL", "grpc"],
   ["OTEL_EXPORTER_OTLP_TIMEOUT", "5s"],
+  ["OTEL_BSP_MAX_EXPORT_BATCH_SIZE", "0"],
 ])("%s=%s is reported and ignored", (name, value) => {
   const problems: string[] = [];
   expect(exportSettingsOf({ [name]: value }, (problem) => void problems.push(problem))).toEqual(DEFAULTS);

@@ -3,7 +3,8 @@
  * own OTEL_* environment variables control the destination, the service name and the sampling.
  */
 import type { Span } from "@opentelemetry/api";
-import type { Sampler, SpanExporter } from "@opentelemetry/sdk-trace-base";
+import type * as Tracing from "@opentelemetry/sdk-trace";
+import type { Sampler, SpanExporter } from "@opentelemetry/sdk-trace";
 import { NarsesError, type OperationSpan, type OperationTracer } from "@narses/core";
 import { unawaited } from "@narses/core/internal";
 import { exportSettingsOf, type ExportSettings } from "./otel-environment.ts";
@@ -24,31 +25,57 @@ export interface OpenTelemetryTracer extends OperationTracer, AsyncDisposable {
 }
 
 const PACKAGES = [
-  "@opentelemetry/api@~1.9",
-  "@opentelemetry/sdk-trace-base@2",
-  "@opentelemetry/resources@2",
-  "@opentelemetry/exporter-trace-otlp-http@0.223",
+  "@opentelemetry/api@~1.10",
+  "@opentelemetry/sdk-trace@3",
+  "@opentelemetry/resources@3",
+  "@opentelemetry/exporter-trace-otlp-http@0.303",
 ];
-const PROTOBUF_PACKAGE = "@opentelemetry/exporter-trace-otlp-proto@0.223";
+const PROTOBUF_PACKAGE = "@opentelemetry/exporter-trace-otlp-proto@0.303";
+
+const missing = (cause?: unknown): NarsesError =>
+  new NarsesError(
+    "CONFIG_INVALID",
+    `tracing needs packages that are not installed: npm install ${PACKAGES.join(" ")}`,
+    { field: "tracer" },
+    { cause },
+  );
+
+const isMissing = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === "ERR_MODULE_NOT_FOUND";
+
+/**
+ * Loads the SDK's package for traces. Version 2 has another name, and wins if it is installed, because the user has
+ * then chosen the other packages to match it. Its classes read their own variables, and they get version 3's names here.
+ */
+async function loadTracing() {
+  try {
+    const base = await import("@opentelemetry/sdk-trace-base");
+    const batches = ({ exporter }: Tracing.BatchSpanProcessorOptions) => new base.BatchSpanProcessor(exporter);
+    return { ...base, TracerProvider: base.BasicTracerProvider, batches };
+  } catch (error) {
+    if (!isMissing(error)) throw error;
+  }
+  try {
+    const tracing = await import("@opentelemetry/sdk-trace");
+    return {
+      ...tracing,
+      batches: (options: Tracing.BatchSpanProcessorOptions) => new tracing.BatchSpanProcessor(options),
+    };
+  } catch (error) {
+    throw isMissing(error) ? missing(error) : error;
+  }
+}
 
 async function loadSdk() {
-  const missing = (cause?: unknown): NarsesError =>
-    new NarsesError(
-      "CONFIG_INVALID",
-      `tracing needs packages that are not installed: npm install ${PACKAGES.join(" ")}`,
-      { field: "tracer" },
-      { cause },
-    );
+  const base = await loadTracing();
   try {
     // A user's bundler tolerates a missing package only if its import is awaited directly inside `try`.
     const api = await import("@opentelemetry/api");
-    const base = await import("@opentelemetry/sdk-trace-base");
     const resources = await import("@opentelemetry/resources");
     const { OTLPTraceExporter } = await import("@opentelemetry/exporter-trace-otlp-http");
     if (typeof resources.defaultResource !== "function") throw missing(); // Version 1 of the SDK is installed.
     return { api, base, resources, OTLPTraceExporter };
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === "ERR_MODULE_NOT_FOUND" ? missing(error) : error;
+    throw isMissing(error) ? missing(error) : error;
   }
 }
 
@@ -72,7 +99,7 @@ async function exporterOf(
     const { OTLPTraceExporter } = await import("@opentelemetry/exporter-trace-otlp-proto");
     return new OTLPTraceExporter(options);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw error;
+    if (!isMissing(error)) throw error;
     onProblem(`spans are sent as http/json, because http/protobuf needs: npm install ${PROTOBUF_PACKAGE}`);
     return new sdk.OTLPTraceExporter(options);
   }
@@ -84,13 +111,13 @@ async function exporterOf(
  */
 function providerOf(
   { base, resources }: Sdk,
-  { sampler, otlp }: { readonly sampler: Sampler; readonly otlp: SpanExporter },
+  { sampler, otlp, batch }: { readonly sampler: Sampler; readonly otlp: SpanExporter } & Pick<ExportSettings, "batch">,
   traceId: () => string,
   onProblem: (problem: string) => void,
 ) {
   const random = new base.RandomIdGenerator();
   let failing = false;
-  return new base.BasicTracerProvider({
+  return new base.TracerProvider({
     sampler,
     idGenerator: { generateTraceId: traceId, generateSpanId: () => random.generateSpanId() },
     resource: resources
@@ -98,16 +125,19 @@ function providerOf(
       .merge(resources.resourceFromAttributes({ "service.name": "narses" }))
       .merge(resources.detectResources({ detectors: [resources.envDetector] })),
     spanProcessors: [
-      new base.BatchSpanProcessor({
-        shutdown: () => otlp.shutdown(),
-        forceFlush: async () => otlp.forceFlush?.(),
-        export: (spans, done) =>
-          otlp.export(spans, (result) => {
-            if (result.error !== undefined && !failing)
-              onProblem(`spans cannot be sent to the collector: ${result.error.message}`);
-            failing = result.error !== undefined;
-            done(result);
-          }),
+      base.batches({
+        ...batch,
+        exporter: {
+          shutdown: () => otlp.shutdown(),
+          forceFlush: async () => otlp.forceFlush?.(),
+          export: (spans, done) =>
+            otlp.export(spans, (result) => {
+              if (result.error !== undefined && !failing)
+                onProblem(`spans cannot be sent to the collector: ${result.error.message}`);
+              failing = result.error !== undefined;
+              done(result);
+            }),
+        },
       }),
     ],
   });
@@ -137,7 +167,7 @@ export async function openTelemetryTracer(options: OpenTelemetryOptions = {}): P
   const sampler = samplerOf(sdk, settings.ratio);
   const otlp = await exporterOf(sdk, settings, onProblem);
   let traceId = "";
-  const provider = providerOf(sdk, { sampler, otlp }, () => traceId, onProblem);
+  const provider = providerOf(sdk, { sampler, otlp, batch: settings.batch }, () => traceId, onProblem);
   const tracer = provider.getTracer("narses");
   // The exporter has already reported any failure.
   const close = async (): Promise<void> => provider.shutdown().catch(() => undefined);

@@ -10,6 +10,12 @@ type Report = (problem: string) => void;
 
 const SAMPLERS = ["always_on", "always_off", "traceidratio"].flatMap((name) => [name, `parentbased_${name}`]);
 const PROTOCOLS = ["http/json", "http/protobuf"] as const;
+const BATCH_VARIABLES = {
+  scheduledDelayMillis: "OTEL_BSP_SCHEDULE_DELAY",
+  exportTimeoutMillis: "OTEL_BSP_EXPORT_TIMEOUT",
+  maxQueueSize: "OTEL_BSP_MAX_QUEUE_SIZE",
+  maxExportBatchSize: "OTEL_BSP_MAX_EXPORT_BATCH_SIZE",
+} as const;
 
 export interface ExportSettings {
   readonly protocol: (typeof PROTOCOLS)[number];
@@ -17,6 +23,8 @@ export interface ExportSettings {
   readonly timeoutMillis: number;
   /** The share of traces to record, from 0 to 1. */
   readonly ratio: number;
+  /** The options of the batch processor that the environment sets. */
+  readonly batch: Readonly<Partial<Record<keyof typeof BATCH_VARIABLES, number>>>;
 }
 
 const valueOf = (env: Environment, name: string): string | undefined => env[name]?.trim() || undefined;
@@ -81,6 +89,14 @@ function ratioOf(env: Environment, report: Report): number {
   return sampler.endsWith("always_on") ? 1 : 0;
 }
 
+function batchOf(env: Environment, report: Report): ExportSettings["batch"] {
+  const entries = Object.entries(BATCH_VARIABLES).flatMap(([option, name]) => {
+    const value = read(env, [name], between(option.endsWith("Size") ? 1 : 0, 2 ** 31 - 1), report);
+    return value === undefined ? [] : [[option, value] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
 /** @throws NarsesError CONFIG_INVALID if the endpoint is not an HTTP URL. */
 export function exportSettingsOf(env: Environment, report: Report): ExportSettings {
   checkEndpoint(env);
@@ -90,5 +106,6 @@ export function exportSettingsOf(env: Environment, report: Report): ExportSettin
     compression: read(env, namesOf("COMPRESSION"), oneOf(["none", "gzip"]), report) ?? "none",
     timeoutMillis: read(env, namesOf("TIMEOUT"), between(1, 2 ** 31 - 1), report) ?? SPANS_TIMEOUT_MS,
     ratio: isTracingOff(env, report) ? 0 : ratioOf(env, report),
+    batch: batchOf(env, report),
   };
 }
