@@ -31,7 +31,7 @@ const NO_ADDON = { NARSES_ADDON: "off" };
 const PNPM = `npx --yes ${manifest.packageManager} run`;
 /** The checks of one run share their compiled modules. Each run empties the folder, so nothing in it can be stale. */
 export const COMPILED = "node_modules/.cache/narses-gate";
-const SHARING = ["--experimental.fsModuleCache", `--experimental.fsModuleCachePath=${COMPILED}`] as const;
+const SHARING = ["--fsModuleCache", `--fsModuleCachePath=${COMPILED}`] as const;
 const VITEST = ["node", "node_modules/vitest/vitest.mjs", "run", ...SHARING] as const;
 
 export const script = (name: string, line = name): Stage => ({ name, command: ["sh", "-c", `${PNPM} ${line}`] });
