@@ -9,7 +9,7 @@ import { userEnvironment } from "./project.ts";
 import { packedTarball } from "./tarball.ts";
 
 const manual = readFileSync(new URL("../../apps/docs/operate/tracing.md", import.meta.url), "utf8");
-const RECOMMENDED = /npm install ([^]*?)export/.exec(manual)?.[1]?.match(/@\S+/g) ?? [];
+const RECOMMENDED = /npm install ([^]*?)\nexport /.exec(manual)?.[1]?.match(/@\S+/g) ?? [];
 const VERSION_2 = ["api@~1.9", "sdk-trace-base@2", "resources@2", "exporter-trace-otlp-http@0.223"];
 
 const PROGRAM = `import { openTelemetryTracer } from "narses";
