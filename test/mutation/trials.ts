@@ -58,6 +58,8 @@ export class Trials {
       runner: join(ROOT, "test/mutation/trial-runner.ts"),
       env: { TRIALS_PORT: String((this.#server.address() as AddressInfo).port) },
       execArgv: ["--max-semi-space-size=64"],
+      // The cache knows a module by its file on disk, so it would mix up the plain and the instrumented text.
+      fsModuleCache: false,
       testTimeout: TEST_MS_MAX,
       hookTimeout: TEST_MS_MAX,
     };
