@@ -170,7 +170,7 @@ def is_valid_key(key: bytes) -> bool:
 def satisfies_equation(key: bytes, message: bytes, signature: bytes) -> bool:
     try:
         VerifyKey(key).verify(message, signature)
-    except (BadSignatureError, ValueError):
+    except BadSignatureError, ValueError:
         return False
     return True
 
@@ -254,7 +254,7 @@ def decode_value(data: bytes) -> Value:
     decoder = ValueDecoder(data)
     try:
         value = decoder.read(depth=0)
-    except (msgpack.OutOfData, ValueError):
+    except msgpack.OutOfData, ValueError:
         raise Refusal("G1", "a value is cut off") from None
     check("G2", decoder.unpacker.tell() == len(data), "bytes are left after a value")
     return value
@@ -280,7 +280,7 @@ def same_json(left: Value, right: Value) -> bool:
     if isinstance(left, dict) and isinstance(right, dict):
         return left.keys() == right.keys() and all(same_json(left[key], right[key]) for key in left)
     if isinstance(left, list) and isinstance(right, list):
-        return len(left) == len(right) and all(map(same_json, left, right))
+        return len(left) == len(right) and all(map(same_json, left, right, strict=True))
     return isinstance(left, bool) == isinstance(right, bool) and bool(left == right)
 
 
