@@ -86,7 +86,7 @@ function withSourceUrl(path, text, outdir, modules) {
 
 const ours = (sources, outdir, modules) => ({
   name: "ours",
-  setup({ onLoad, onResolve }) {
+  setup({ onLoad, onResolve, resolve }) {
     // OpenTelemetry is optional and loaded only for spans. The part that prom-client imports statically is bundled.
     onResolve({ filter: /^@opentelemetry\// }, ({ path, kind }) =>
       kind === "dynamic-import" ? { path, external: true } : undefined,
@@ -95,6 +95,10 @@ const ours = (sources, outdir, modules) => ({
     onLoad({ filter: /[\\/]zod[\\/]v4[\\/]locales[\\/]index\.js$/ }, () => ({
       contents: 'export { default as en } from "./en.js";',
     }));
+    // Its helper's main file is CommonJS, which would bring a second copy of zod.
+    onResolve({ filter: /^@asteasolutions\/zod-to-openapi$/ }, ({ path, kind, resolveDir }) =>
+      resolve(`${path}/dist/index.mjs`, { kind, resolveDir }),
+    );
     // libp2p's locks open a channel for good. Deno's global channel lacks `unref`, and would keep the process alive.
     onLoad({ filter: /[\\/]mortice[\\/]dist[\\/]src[\\/]node\.js$/ }, ({ path }) => ({
       contents: `import { BroadcastChannel } from "node:worker_threads";\n${readFileSync(path, "utf8")}`,
