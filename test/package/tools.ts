@@ -72,12 +72,18 @@ export function useCommands(project: Project, narses: (...args: readonly string[
   return JSON.parse(readFileSync(project.path("app/package.json"), "utf8")).dependencies.narses;
 }
 
-/** Follows the README's three uses with a package manager, whose `release` `npx` fetches. */
-export function expectThreeUses(project: Project, manager: string, release: string, source: string): void {
+/** Follows the README's three uses with a package manager, whose `release` `npx` fetches. `add` gets the `flags`. */
+export function expectThreeUses(
+  project: Project,
+  manager: string,
+  release: string,
+  source: string,
+  flags: readonly string[] = [],
+): void {
   // In CI, Yarn would refuse to fill a lock file.
   const command = ["YARN_ENABLE_IMMUTABLE_INSTALLS=false", "npx", "--yes", "--package", release, "--", manager];
   const run = (where: Project, ...args: readonly string[]): string => where.succeed("env", ...command, ...args);
-  run(project, "add", source);
+  run(project, "add", ...flags, source);
   expect(useCommands(project, (...args) => run(project, "narses", ...args))).toBe(`file:${source}`);
   const app = project.within("app");
   expect(readFileSync(app.path("README.md"), "utf8")).toContain(`${manager} narses build`);

@@ -23,7 +23,7 @@ async function create({ output, env }: CommandContext, args: Args): Promise<unde
       `${directory} is not empty, and nothing is ever overwritten; choose a new directory`,
       { field: "DIR", directory },
     );
-  const [{ APP, GITIGNORE, manifest, readme, TEST, TSCONFIG }, { installable }] = await Promise.all([
+  const [{ APP, GITIGNORE, manifest, PNPM_SETTINGS, readme, TEST, TSCONFIG }, { installable }] = await Promise.all([
     import("../new/files.ts"),
     import("../new/source.ts"),
   ]);
@@ -33,12 +33,14 @@ async function create({ output, env }: CommandContext, args: Args): Promise<unde
   const files = {
     "app.ts": APP,
     "app.test.ts": TEST,
-    "package.json": manifest(name, narses),
+    "package.json": manifest(name, narses, manager),
     "tsconfig.json": TSCONFIG,
     ".gitignore": GITIGNORE,
     "README.md": readme(name, manager),
     // From version 2 on, Yarn refuses a project inside another unless it has a lock file.
     ...(manager === "yarn" && !agent.startsWith("yarn/1.") && { "yarn.lock": "" }),
+    // From version 11 on, pnpm fails unless the project decides about each install script.
+    ...(Number(/^pnpm\/(\d+)/.exec(agent)?.[1]) >= 11 && { "pnpm-workspace.yaml": PNPM_SETTINGS }),
   };
   const { makeSyncedDirectory } = await import("@narses/storage");
   makeSyncedDirectory(directory);

@@ -82,6 +82,12 @@ export const GITIGNORE: string = `node_modules/
 
 ${PRIVATE_FILES}`;
 
+export const PNPM_SETTINGS = `# These packages ship their binaries, so they need no install scripts.
+allowBuilds:
+  classic-level: false
+  esbuild: false
+`;
+
 export function readme(name: string, manager: string): string {
   // Under Yarn, npx may not find the installed package, and would then ask the registry for a name that is not ours.
   const narses = `${manager === "npm" ? "npx" : manager} narses`;
@@ -104,7 +110,7 @@ To run on real machines, see \`${narses} init --help\`. There,
 }
 
 /** Returns the project's package.json. `narses` is the dependency specifier: a version, a file or a repository. */
-export const manifest = (name: string, narses: string): string =>
+export const manifest = (name: string, narses: string, manager: string): string =>
   `${JSON.stringify(
     {
       name,
@@ -118,7 +124,12 @@ export const manifest = (name: string, narses: string): string =>
         test: "tsc && narses build && node --import tsx --test app.test.ts",
       },
       dependencies: { narses, zod: "^4.7.3" },
-      devDependencies: { "@types/node": "^26.6.13", tsx: "^4.23.18", typescript: "^7.1.2" },
+      devDependencies: {
+        "@types/node": "^26.6.13",
+        tsx: "^4.23.18",
+        // TypeScript 7 cannot read the archives in which Yarn keeps packages.
+        typescript: manager === "yarn" ? "^6.0.3" : "^7.1.2",
+      },
     },
     undefined,
     2,
