@@ -29,7 +29,8 @@ function watchMember(owner: object, key: string, api: string, check: Check, undo
     else if (this === owner) real = real.writable === true ? { ...real, value } : real;
     else defineProperty(this, key, { value, writable: true, enumerable: true, configurable: true });
   }
-  defineProperty(owner, key, { get, set });
+  // In a `vm` context such as Jest's, a global does not keep the attributes that are left out here.
+  defineProperty(owner, key, { get, set, configurable: true, enumerable: real.enumerable === true });
   undo.push(() => {
     // The call may have deleted the member, and Node replaces some of its own at their first use.
     if (getOwnPropertyDescriptor(owner, key)?.get === get) defineProperty(owner, key, real);
@@ -50,7 +51,12 @@ function watchProcess(check: Check, isTrapped: IsTrapped, undo: Undo): void {
     return Reflect.get(target, key);
   }
   const value = new Proxy(process, { get, set: (target, key, given) => Reflect.set(target, key, given) });
-  defineProperty(globalThis, "process", { value, writable: true });
+  defineProperty(globalThis, "process", {
+    value,
+    writable: true,
+    configurable: true,
+    enumerable: real.enumerable === true,
+  });
   undo.push(() => void defineProperty(globalThis, "process", real));
 }
 
