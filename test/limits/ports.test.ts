@@ -3,12 +3,17 @@
  * An uncaught error fails the run. NARSES_FUZZ_SEED chooses other inputs.
  */
 import { createSocket } from "node:dgram";
+import { once } from "node:events";
+import { Duplex } from "node:stream";
+import { connect } from "node:tls";
+import { silentLogger } from "@narses/runtime";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { listen } from "../../packages/gateway/src/listen/listener.ts";
 import { mutate, Random } from "../../packages/wire/test/support/mutate.ts";
-import { giveUp, WatchedPort, type Visit } from "../support/sockets.ts";
+import { giveUp, ignore, WatchedPort, type Visit } from "../support/sockets.ts";
 import { eventually } from "../support/wait.ts";
 import { DNS_QUESTION, enter, expectService, frame, hex, HTTP2_PREFACE } from "./ports.ts";
-import { overTls, SERVER_NAMES, startServer, type Port } from "./ports.ts";
+import { newCertificate, overTls, SERVER_NAMES, startServer, type Port } from "./ports.ts";
 
 const SEED = Number(process.env["NARSES_FUZZ_SEED"] ?? 108);
 const CASES = 48;
@@ -64,6 +69,34 @@ describe.each(SERVER_NAMES)("%s", (name) => {
       await expectService(port);
     }
   });
+});
+
+test("a listener closes a connection that is reset during the TLS handshake, although an answer follows", async () => {
+  const listener = await listen({
+    address: { host: "127.0.0.1", port: 0 },
+    tls: newCertificate(),
+    logger: silentLogger,
+  });
+  onTestFinished(() => listener.close());
+  const served = new Promise((resolve) =>
+    listener.accept((socket) => setImmediate(() => resolve(socket.resume().write("a late answer")))),
+  );
+  const watched = new WatchedPort(listener.address.port);
+  const { client } = await watched.visit();
+  const socket = new Duplex({
+    read: ignore,
+    write(bytes: Buffer, _, done) {
+      const endsHandshake = client.bytesWritten > 0;
+      client.write(bytes);
+      // The server runs in this process, so it reads these bytes only after the reset.
+      if (endsHandshake) giveUp(client, "reset");
+      done();
+    },
+  });
+  client.on("data", (bytes) => socket.push(bytes));
+  await once(connect({ socket, rejectUnauthorized: false }).on("error", ignore), "secureConnect");
+  await served;
+  await watched.untilAllClosed();
 });
 
 test.each([

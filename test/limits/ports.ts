@@ -159,7 +159,7 @@ const DNS: Protocol = {
   check: async (socket) => expect((await answerTo(socket, FRAMED_QUESTION)).readUInt16BE(2)).toBe(0x1234),
 };
 
-function newCertificate(): TlsFiles {
+export function newCertificate(): TlsFiles {
   const cwd = temporaryDirectory();
   const line = "req -x509 -newkey ed25519 -nodes -subj /CN=a -addext subjectAltName=IP:127.0.0.1 -keyout key -out cert";
   execFileSync("openssl", line.split(" "), { cwd, stdio: "pipe" });

@@ -93,6 +93,16 @@ export function throttled(log: (problem: string) => void): (problem: string) => 
   };
 }
 
+/**
+ * Closes a TLS connection whose reset Node has missed. If the reset arrives before the server's session tickets are
+ * sent, Node drops the error and reports an ordinary end. No later write then finishes, so the socket would never close.
+ */
+function closeIfReset(socket: TLSSocket): void {
+  // `remoteAddress` is cached, so only the handle can tell that the peer is gone.
+  const { _handle: handle } = socket as { _handle?: { getpeername?(peer: object): number } | null };
+  if ((handle?.getpeername?.({}) ?? 0) < 0) socket.destroy();
+}
+
 function serverOf(options: ListenOptions): Server {
   const { tls, logger, allowHalfOpen = false, protocols = ["http/1.1"], handshakeMs = HANDSHAKE_MS } = options;
   const tcp = { allowHalfOpen, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
@@ -164,6 +174,7 @@ export async function listen(options: ListenOptions): Promise<Listener> {
 
   server.on(isSecure ? "secureConnection" : "connection", (socket: Socket) => {
     socket.on("error", () => socket.destroy());
+    if (socket instanceof TLSSocket) socket.once("end", () => closeIfReset(socket));
     if (socket instanceof TLSSocket && revocations?.refuses(socket) === true) {
       warn(String(socket.remoteAddress));
       return void socket.destroy();
