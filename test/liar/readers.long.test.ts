@@ -128,7 +128,7 @@ describe("a client of the founder's gateway", () => {
     await expect(client.verify(event as never)).rejects.toHaveProperty("code", "RECEIPT_INVALID");
     client.close();
     expect(client.epochs.current.cluster.epoch).toBe(EPOCH);
-    expect([...gateway.told].sort()).toEqual(["/cluster", "/events", "/forward", "/receipts", "/status"]);
+    expect([...gateway.told].sort()).toEqual(["/cluster", "/events", "/forward", "/receipts", "/status", "/streams"]);
   });
 
   test("is not told that an operation failed which the gateway can still execute", async () => {
