@@ -95,7 +95,7 @@ const ours = (sources, outdir, modules) => ({
     onLoad({ filter: /[\\/]zod[\\/]v4[\\/]locales[\\/]index\.js$/ }, () => ({
       contents: 'export { default as en } from "./en.js";',
     }));
-    // Its helper's main file is CommonJS, which would bring a second copy of zod.
+    // The main file of zod-to-openapi is CommonJS, and would bring a second copy of zod.
     onResolve({ filter: /^@asteasolutions\/zod-to-openapi$/ }, ({ path, kind, resolveDir }) =>
       resolve(`${path}/dist/index.mjs`, { kind, resolveDir }),
     );
