@@ -61,6 +61,28 @@ describe("websockets", () => {
     await probe.until("a frame", () => probe.clientFrames.length === 1);
   });
 
+  it.each([
+    ["accepted", "13", " 101 "],
+    ["refused", "99", " 400 "],
+  ])("a visitor that announces a body, is %s and resets ends only its own connection", async (_, version, status) => {
+    const [port = 0] = await reservePorts(1);
+    const listen = [`/ip4/127.0.0.1/tcp/${port}/ws`];
+    const cluster = await clusterOf([port]);
+    const { probe } = await net.replica(cluster, 0, { listen });
+    const visitor = connect(port, "127.0.0.1").on("error", () => undefined);
+    visitor.write(
+      "GET / HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nContent-Length: 5\r\n" +
+        `Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: ${version}\r\n\r\n`,
+    );
+    expect(String((await once(visitor, "data"))[0])).toContain(status);
+    visitor.resetAndDestroy();
+    const replicas = cluster.replicas.map((replica) => ({ ...replica, addresses: listen }));
+    const browser = await net.client({ ...cluster, replicas });
+    await browser.probe.untilConnected(id(0));
+    browser.transport.send(id(0), numbered(1, 100));
+    await probe.until("a frame", () => probe.clientFrames.length === 1);
+  });
+
   it("carry a client's frames both ways, large ones too, beside TCP", async () => {
     const [tcp = 0, ws = 0] = await reservePorts(2);
     const cluster = await clusterOf([tcp]);

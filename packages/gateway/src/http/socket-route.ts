@@ -152,6 +152,8 @@ export function createUpgrade(parts: SocketParts): Upgrade {
     maxPayload,
   });
   return (incoming, socket, head) => {
+    // If the request announces a body, Node passes a wrapper of the socket. Its errors would end the process.
+    socket.on("error", () => socket.destroy());
     try {
       // A browser opens a WebSocket for a page of any origin, so only this check keeps foreign pages out.
       const asked = { req: { raw: requestOf(incoming.url ?? "", headersOf(incoming)) }, env: { incoming } };
