@@ -4,13 +4,7 @@
  */
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import {
-  describeEnvironment,
-  type Environment,
-  figure,
-  type Metric,
-  type StoredResult,
-} from "@narses/complexity/internal";
+import { describeEnvironment, type Environment, figure, type Metric, type StoredResult } from "@narses/complexity";
 
 function load(path: string): StoredResult {
   const file = statSync(path).isDirectory() ? join(path, "result.json") : path;

@@ -5,8 +5,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { BenchResult, Outcome } from "@narses/complexity/internal";
-import { EXIT } from "@narses/core/internal";
+import type { BenchResult, Outcome } from "@narses/complexity";
+import { EXIT } from "@narses/core";
 
 const NARSES = fileURLToPath(new URL("../../packages/narses/bin/narses.js", import.meta.url));
 const APP = fileURLToPath(new URL("app.ts", import.meta.url));

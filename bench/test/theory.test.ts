@@ -1,10 +1,9 @@
 /** Tests the closed forms that the benchmarks are checked against, and the protobuf reader for etcd's answers. */
 import { describe, expect, test } from "vitest";
-import { Checks } from "@narses/complexity/internal";
+import { basicPaxosCase, Checks, multiPaxosCase, normalCase, pathHashes, raftCase, shapeOf } from "@narses/complexity";
 import { crash } from "../src/complexity/crash/scenarios.ts";
 import { normal } from "../src/complexity/scenarios.ts";
 import { field, fields } from "../src/load/grpc.ts";
-import { basicPaxosCase, multiPaxosCase, normalCase, pathHashes, raftCase, shapeOf } from "@narses/complexity";
 
 describe("theory", () => {
   test("a wrong closed form is noticed", () => {

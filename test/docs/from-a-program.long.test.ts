@@ -13,7 +13,7 @@ import {
   verifySnapshot,
 } from "narses/admin";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { ConnectedClient } from "@narses/client/internal";
+import { ConnectedClient } from "@narses/client";
 import { app } from "../../apps/docs/examples/auction/app.ts";
 import { Site } from "../../packages/cli/test/site.ts";
 import { until } from "../support/wait.ts";

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
-import { SWITCHES, type Switch } from "@narses/core/internal";
+import { SWITCHES, type Switch } from "@narses/core";
 import { APP_KEY_BYTES_MAX } from "../../packages/execution/src/state/state-keys.ts";
 import { CHOSEN_PARAMETERS, USER_LIMITS } from "./for-users.ts";
 import { page, table } from "./markdown.ts";

@@ -1,7 +1,7 @@
 /** Keeps the notes on old releases in one page, so that all other pages describe only today's product. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { RELEASES } from "@narses/core/internal";
+import { RELEASES } from "@narses/core";
 import { expect, test } from "vitest";
 import { pages, root } from "./pages.ts";
 

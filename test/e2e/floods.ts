@@ -1,7 +1,16 @@
 /** The floods that a Byzantine replica or any client can send. */
 import { setImmediate as turn } from "node:timers/promises";
-import { epoch, seqNum, toHex, view, type Digest, type PreparedCertificate, type Vote } from "@narses/core";
-import { claimsOf, compactContents } from "@narses/core/internal";
+import {
+  claimsOf,
+  compactContents,
+  epoch,
+  seqNum,
+  toHex,
+  view,
+  type Digest,
+  type PreparedCertificate,
+  type Vote,
+} from "@narses/core";
 import { CORRECT, BYZANTINE, OPERATIONS, seedOf, type Flood, type Scene } from "./flood-scene.ts";
 import { until } from "./seats.ts";
 

@@ -9,12 +9,12 @@ import {
   quorums,
   replicaId,
   SIGNATURE_SUITE,
+  switchesOf,
   toHex,
   type ClusterConfig,
   type EngineName,
   type Parameters,
 } from "@narses/core";
-import { switchesOf } from "@narses/core/internal";
 import { createKeyFile, deriveReplicaSeeds, sha256, signingKeyFromSeed } from "@narses/crypto";
 import { loopback } from "./fault-proxy.ts";
 

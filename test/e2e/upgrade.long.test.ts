@@ -1,7 +1,6 @@
 /** Takes the clusters that releases 0.2 and 0.3 stored to the current profile with one plan, while clients write. */
 import { join } from "node:path";
-import { toHex, type ClusterConfig } from "@narses/core";
-import { switchesOf } from "@narses/core/internal";
+import { switchesOf, toHex, type ClusterConfig } from "@narses/core";
 import { namedTestKey } from "@narses/crypto";
 import { connect } from "narses";
 import { beforeAll, expect, onTestFinished, test } from "vitest";

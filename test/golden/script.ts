@@ -20,18 +20,19 @@
  * Filters: from=0,1  to=2  type=votes,view-change
  */
 import {
+  replicaId,
+  seqNum,
+  switchesOf,
+  view,
   type Bundle,
   type Digest,
   type Effect,
   type Input,
   type PeerMessage,
   type PrePrepare,
+  type Profile,
   type ReplicaId,
-  replicaId,
-  seqNum,
-  view,
 } from "@narses/core";
-import { type Profile, switchesOf } from "@narses/core/internal";
 import {
   formatEffect,
   formatInput,

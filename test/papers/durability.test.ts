@@ -2,8 +2,7 @@
  * Checks, on the effects of a real run, that each record is persisted before the message that depends on it is sent.
  */
 import { describe, expect, test } from "vitest";
-import type { Effect } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
+import type { Effect, Profile } from "@narses/core";
 import { BOTH_FORMS, Recorded } from "./stage.ts";
 
 /**

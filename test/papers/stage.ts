@@ -1,22 +1,24 @@
 /** Extends the simulator's scripted cluster so that tests can check the paper's claims on what each replica did. */
 import {
+  compactContents,
+  mintVerified,
+  replicaId,
+  seqNum,
+  switchesOf,
+  view,
   type Bundle,
   type Digest,
   type Effect,
-  mintVerified,
   type PeerMessage,
   type PrePrepare,
+  type Profile,
   type Rejection,
-  replicaId,
   type ReplicaId,
-  seqNum,
   type Signed,
   type SignedBody,
-  view,
   type ViewChange,
   type Votes,
 } from "@narses/core";
-import { compactContents, type Profile, switchesOf } from "@narses/core/internal";
 import { Stage, STAGE_WALL_MS, type StageOptions } from "@narses/simulator";
 
 /** Small parameters for tests, with K = 2 and L = 4. STATUS is sent so rarely that it does not disturb them. */

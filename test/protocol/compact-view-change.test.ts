@@ -1,5 +1,6 @@
 /** Tests the compact view change with lost certificates, restarts and liars. Replica 1 leads the new view. */
 import {
+  compactContents,
   digest,
   epoch,
   rejection,
@@ -10,7 +11,6 @@ import {
   type PeerMessage,
   type PreparedCertificate,
 } from "@narses/core";
-import { compactContents } from "@narses/core/internal";
 import { STAGE_WALL_MS, type Envelope } from "@narses/simulator";
 import { describe, expect, test } from "vitest";
 import { Recorded } from "../papers/stage.ts";

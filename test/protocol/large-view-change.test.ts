@@ -1,5 +1,5 @@
 /** Tests who repeats the messages of a view change in a large cluster. */
-import type { Profile } from "@narses/core/internal";
+import type { Profile } from "@narses/core";
 import type { Envelope } from "@narses/simulator";
 import { expect, test } from "vitest";
 import { BOTH_FORMS, Recorded } from "../papers/stage.ts";

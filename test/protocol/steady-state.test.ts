@@ -4,8 +4,7 @@
  * messages to itself.
  */
 import { describe, expect, test } from "vitest";
-import type { PeerMessage, ReplicaId } from "@narses/core";
-import { switchesOf } from "@narses/core/internal";
+import { switchesOf, type PeerMessage, type ReplicaId } from "@narses/core";
 import { Stage } from "@narses/simulator";
 
 const BATCHES = 20;

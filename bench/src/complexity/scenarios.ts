@@ -8,11 +8,11 @@ import {
   shapeOf,
   total,
   type BatchShape,
+  type Checks,
   type Cost,
   type PhaseCount,
   type Tally,
 } from "@narses/complexity";
-import type { Checks } from "@narses/complexity/internal";
 
 /** Bytes of an encoded operation in every scenario here. */
 export const PAYLOAD_BYTES = 128;

@@ -1,6 +1,7 @@
 /** Describes a cluster of one replica with fixed keys, and makes the batches that its executor gets. */
 import {
   epoch,
+  parametersOf,
   replicaId,
   requestId,
   SIGNATURE_SUITE,
@@ -8,7 +9,6 @@ import {
   type Digest,
   type Parameters,
 } from "@narses/core";
-import { parametersOf } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { clusterId as idOf, createCodec, encodePayload, type Codec } from "@narses/wire";
 import { hexOfClient, keyOfClient, type Load } from "./loads/load.ts";

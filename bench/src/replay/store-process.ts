@@ -1,7 +1,7 @@
 /** A child process that holds the state store of one checkout, with that release's defaults. */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type * as Core from "@narses/core/internal";
+import type * as Core from "@narses/core";
 import { seqNum } from "@narses/core";
 import type * as Crypto from "@narses/crypto";
 import type * as Storage from "@narses/storage";
@@ -14,9 +14,8 @@ const load = <Module>(path: string): Promise<Module> =>
   import(pathToFileURL(join(checkout, "packages", path)).href) as Promise<Module>;
 const { hasher } = await load<typeof Crypto>("crypto/src/index.ts");
 const { bucketOf, openStateStore } = await load<typeof Storage>("storage/src/index.ts");
-// Release 0.4 has no table of switches, and does not split pages.
-const { parametersOf } = await load<Partial<typeof Core>>("core/src/internal.ts");
-const pageSplitBytes = parametersOf?.("current").pageSplitBytes ?? 0;
+const { parametersOf } = await load<typeof Core>("core/src/config/profiles.ts");
+const { pageSplitBytes = 0 } = parametersOf("current");
 
 /** With its key and its header, an entry has 130 bytes. */
 const VALUE_BYTES = 110;

@@ -1,5 +1,5 @@
 /** The options that the administrative functions share. */
-import { invalidOption, unawaited } from "@narses/core/internal";
+import { invalidOption, unawaited } from "@narses/core";
 
 export interface Progress {
   /** `working` repeats during a long task. `epoch` means that the client has entered a new epoch. */

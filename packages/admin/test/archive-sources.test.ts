@@ -1,6 +1,5 @@
 /** Measures in counted time what a further replica costs the download of an archive. */
-import type { Client } from "@narses/client";
-import { SourceRace } from "@narses/client/internal";
+import { SourceRace, type Client } from "@narses/client";
 import { expect, test } from "vitest";
 import { bytesRepeated, rateKept, THIRD_DONORS, type DonorLinks } from "../../../test/support/donors.ts";
 import { FakeTimers } from "../../client/test/support/fake-timers.ts";

@@ -1,5 +1,5 @@
 /** Replica 3 is being replaced and lies in its status. It must not delay the step that removes it. */
-import { ConnectedClient } from "@narses/client/internal";
+import { ConnectedClient } from "@narses/client";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { clusterOf } from "../../execution/test/support/members.ts";
 import { HandOver } from "../src/change/hand-over.ts";

@@ -2,13 +2,15 @@
 import {
   defaultParameters,
   faultsTolerated,
+  parametersOf,
   quorums,
+  switchesOf,
   withParameters,
   type ClusterConfig,
   type Notice,
   type Parameters,
+  type Profile,
 } from "@narses/core";
-import { parametersOf, switchesOf, type Profile } from "@narses/core/internal";
 import { describe, expect, test } from "vitest";
 import { nextConfig, type Goal } from "../src/change/next-config.ts";
 import type { ReplicaReport, ReplicaState } from "../src/cluster/replica-report.ts";

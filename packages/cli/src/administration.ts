@@ -1,5 +1,5 @@
 /** Connects the commands to the administration library. */
-import type { ChangeOptions } from "@narses/admin/internal";
+import type { ChangeOptions } from "@narses/admin";
 import type { AppClient } from "@narses/client";
 import { withConnection, type Opening } from "./connection.ts";
 import type { CommandContext } from "./context.ts";

@@ -7,14 +7,15 @@ import {
   NarsesError,
   SESSIONS_PER_ANCHOR,
   toHex,
+  typoHint,
+  unawaited,
   type ClusterConfig,
   type Logger,
   type SigningKey,
 } from "@narses/core";
-import { unawaited, typoHint } from "@narses/core/internal";
 import type { Client, ConnectOptions, Epochs, Timeouts } from "@narses/client";
 import type { NetworkClientTransport } from "@narses/network";
-import type { LoadedKey } from "@narses/admin/internal";
+import type { LoadedKey } from "@narses/admin";
 import { CommandError, EXIT } from "./failure.ts";
 import { keyPath, readPassphrase, type ClientFlags } from "./options.ts";
 import { readCluster } from "./locations.ts";
@@ -52,7 +53,7 @@ export const glanceTimeouts = ({ timeout, isTimeoutGiven = false }: ClientFlags)
 
 /** @throws NarsesError KEY_INVALID, KEY_PASSPHRASE; CommandError when it is a replica's key. */
 export async function loadClientKey(flags: Pick<ClientFlags, "dir" | "key" | "passphraseFile">): Promise<SigningKey> {
-  const { loadKey } = await import("@narses/admin/internal");
+  const { loadKey } = await import("@narses/admin");
   const path = keyPath(flags);
   const home = dirname(path);
   if (flags.key === undefined && !existsSync(path) && existsSync(join(home, "replica.json"))) {

@@ -1,7 +1,7 @@
 /** These functions were released with `CommandError`, where their libraries throw a `NarsesError` with the same code. */
 import { fetchBlock as fetchOne, fetchBlocks as fetchRange, isBlockUnavailable } from "@narses/mirror";
-import { refuseOldPrograms as refuseOld, type ReplicaReport } from "@narses/admin/internal";
-import { AdminError } from "@narses/core/internal";
+import { refuseOldPrograms as refuseOld, type ReplicaReport } from "@narses/admin";
+import { AdminError } from "@narses/core";
 import { CommandError, failureOf } from "./failure.ts";
 
 function throwAsCommandError(error: unknown): never {

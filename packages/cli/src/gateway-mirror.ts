@@ -2,9 +2,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient } from "@narses/client";
 import { NarsesError, toHex, type Application, type Logger } from "@narses/core";
-import type { GatewayMirror } from "@narses/gateway/internal";
-import { within } from "@narses/host/internal";
-import { startMirror } from "@narses/mirror/internal";
+import type { GatewayMirror } from "@narses/gateway";
+import { within } from "@narses/host";
+import { startMirror } from "@narses/mirror";
 
 const RETRY_MS = 5_000;
 /** The failures that concern a reader. Any other one has stopped the mirror. */

@@ -15,7 +15,7 @@ export {
   usage,
   type Exit,
   type Failure,
-  type Refusal,
+  type CommandRefusal,
 } from "./failure.ts";
 export { createOutput, toJson, type Output, type OutputOptions, type Stream, type Style } from "./output.ts";
 export {
@@ -37,7 +37,7 @@ export {
   whyUnanswered,
   type ReplicaReport,
   type ReplicaState,
-} from "@narses/admin/internal";
+} from "@narses/admin";
 export { forkReplica, type ForkedReplica, type ReplicaProcess } from "./replica-process.ts";
 export { freePorts } from "./ports.ts";
 export { runCommandLine, type CommandLineOptions } from "./command-line.ts";

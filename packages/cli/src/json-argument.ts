@@ -1,5 +1,5 @@
 /** Parses JSON that a user typed, and gives advice when it is invalid. */
-import { parseExactJson } from "@narses/gateway/internal";
+import { parseExactJson } from "@narses/gateway";
 import { usage } from "./failure.ts";
 
 const isWord = (text: string): boolean => /^[\w./:-]+$/.test(text);

@@ -20,7 +20,7 @@ import {
   type Stats,
 } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
-import type { LinkNotes, NotedEpoch } from "@narses/client/internal";
+import type { LinkNotes, NotedEpoch } from "@narses/client";
 import { VERSION } from "@narses/core";
 
 /** A user's cache holds the verified links of this many clusters. The oldest file goes first. */

@@ -1,8 +1,7 @@
 /** The options with which a user tells a server where and how to listen. */
 import { InvalidArgumentError, Option, type Command } from "commander";
 import { usage } from "./failure.ts";
-import { readTokens, type Address, type CertificateFiles, type GatewayOptions } from "@narses/gateway";
-import { parseAddress } from "@narses/gateway/internal";
+import { parseAddress, readTokens, type Address, type CertificateFiles, type GatewayOptions } from "@narses/gateway";
 import { integerOption } from "./options.ts";
 
 /** The values of the options that `addTlsOptions` adds. */

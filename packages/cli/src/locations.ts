@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { ClusterConfig } from "@narses/core";
 import { CommandError, EXIT } from "./failure.ts";
-import { readJsonFile } from "@narses/admin/internal";
+import { readJsonFile } from "@narses/admin";
 import { clusterPath, type ClientFlags } from "./options.ts";
 
 /** The most directory entries that are searched. */

@@ -1,5 +1,5 @@
 /** Connects a command line to its process: arguments, signals and exit status. */
-import { useLinkNotes } from "@narses/client/internal";
+import { useLinkNotes } from "@narses/client";
 import { EXIT, failureOf, interrupted, type Exit } from "./failure.ts";
 import { linkCacheOf } from "./link-cache.ts";
 import type { Surroundings } from "./program.ts";

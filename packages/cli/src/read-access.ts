@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { NarsesError } from "@narses/core";
 import type { AppClient } from "@narses/client";
-import type { LoadedKey } from "@narses/admin/internal";
+import type { LoadedKey } from "@narses/admin";
 import { CommandError, EXIT } from "./failure.ts";
 import { peekAtHome } from "./locations.ts";
 import { keyPath, readPassphrase, type ClientFlags } from "./options.ts";
@@ -23,7 +23,7 @@ export async function loadReaderKey(flags: ClientFlags): Promise<LoadedKey> {
     const advice = "pass a client's key with --key FILE, or the home of a replica with --dir HOME";
     throw new CommandError("KEY_INVALID", EXIT.setup, `${problem}; ${advice}`, { field: "key", path: keyPath(flags) });
   }
-  const { loadKey } = await import("@narses/admin/internal");
+  const { loadKey } = await import("@narses/admin");
   return loadKey(path, readPassphrase(flags.passphraseFile));
 }
 

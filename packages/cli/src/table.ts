@@ -1,5 +1,5 @@
 /** Plain text tables and bars. */
-import { count, plural, seconds } from "@narses/admin/internal";
+import { count, plural, seconds } from "@narses/admin";
 
 export { count, plural, seconds };
 

@@ -1,14 +1,6 @@
 /** Four parties with separate homes change their cluster through the replicas' mailboxes, and pass no plan file. */
 import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import {
-  approvePlan,
-  clusterHealth,
-  describePlan,
-  fetchPlan,
-  loadKey,
-  planChange,
-  readPlan,
-} from "@narses/admin/internal";
+import { approvePlan, clusterHealth, describePlan, fetchPlan, loadKey, planChange, readPlan } from "@narses/admin";
 import { loadCluster, startReplica, type ReplicaOptions, type RunningReplica } from "@narses/host";
 import { loadRules } from "@narses/rules";
 import { CallError, silentLogger } from "@narses/runtime";

@@ -1,7 +1,7 @@
 /** Measures and searches sketches through the command line. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { csvOf } from "@narses/complexity/internal";
+import { csvOf } from "@narses/complexity";
 import { describe, expect, test } from "vitest";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 import type { ComplexityRow } from "../src/bench/complexity-report.ts";

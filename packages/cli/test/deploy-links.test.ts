@@ -1,8 +1,7 @@
 /** `deploy` for a cluster whose links do not fit where its cluster file goes. */
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { loadCluster, loadHome } from "@narses/host";
-import { jsonText, linkFilesOf } from "@narses/host/internal";
+import { jsonText, linkFilesOf, loadCluster, loadHome } from "@narses/host";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { longChainOf } from "../../../test/support/ageing.ts";
 import { Site } from "./site.ts";

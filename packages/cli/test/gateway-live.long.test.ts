@@ -1,7 +1,6 @@
 /** Reads through `narses serve --mirror` in a cluster with listed clients, tokens, pruning and `mayRead`. */
 import { writeFileSync } from "node:fs";
-import { connectGateway, type LiveAnswer } from "@narses/client";
-import { liveSigningInput } from "@narses/client/internal";
+import { connectGateway, liveSigningInput, type LiveAnswer } from "@narses/client";
 import { NarsesError, toHex } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";

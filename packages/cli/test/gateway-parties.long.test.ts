@@ -1,7 +1,6 @@
 /** Four replicas adopt `--clients application` by a plan, while their gateways and a page keep running. */
 import { copyFileSync, rmSync, writeFileSync } from "node:fs";
-import { connectGateway, type LiveAnswer } from "@narses/client";
-import { liveSigningInput } from "@narses/client/internal";
+import { connectGateway, liveSigningInput, type LiveAnswer } from "@narses/client";
 import { requestId, sessionNumber, seqNum, toHex } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { loadRules } from "@narses/rules";

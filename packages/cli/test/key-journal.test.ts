@@ -1,7 +1,7 @@
 /** The journal of idempotency keys never forgets a key in silence. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { KeyJournal } from "@narses/gateway/internal";
+import { KeyJournal } from "@narses/gateway";
 import { ClassicLevel } from "classic-level";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { temporaryDirectory } from "../../../test/support/directories.ts";

@@ -38,7 +38,7 @@ async function signaturesOf(work: () => unknown): Promise<number> {
 /** Loads the client anew, as another process does. With `cache`, that is a process of the command line. */
 async function newProcess(cache?: string): Promise<typeof Client> {
   vi.resetModules();
-  const { useLinkNotes } = await import("@narses/client/internal");
+  const { useLinkNotes } = await import("@narses/client");
   if (cache !== undefined) useLinkNotes(linkCacheOf({ XDG_CACHE_HOME: cache }));
   return import("@narses/client");
 }

@@ -1,7 +1,7 @@
 /** Notices are claims of single replicas, so the commands compare them. */
 import type { ClusterConfig, Notice } from "@narses/core";
 import { expect, test } from "vitest";
-import { noticesOf, noticeLines } from "@narses/admin/internal";
+import { noticesOf, noticeLines } from "@narses/admin";
 import type { ReplicaReport } from "../../admin/src/cluster/replica-report.ts";
 
 const real: Notice = { kind: "pending", text: "real" };

@@ -1,7 +1,7 @@
 /** Follows the advice of `status` on a cluster of release 0.3. */
 import { existsSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { ConnectedClient } from "@narses/client/internal";
+import { ConnectedClient } from "@narses/client";
 import { Site } from "./site.ts";
 
 const PLAN = "cluster plan @upgrade.json --upgrade --dir @old";

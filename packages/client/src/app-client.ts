@@ -12,7 +12,7 @@ import type { SubscribeOptions, Subscription } from "./events/subscription.ts";
 import type { Submitted } from "./submit/unit.ts";
 import type { SubmitOptions } from "./submit/submit-options.ts";
 import type { Client } from "./client-api.ts";
-import type { ClusterChange } from "@narses/membership/internal";
+import type { ClusterChange } from "@narses/membership";
 
 /** The type `Answer`, with its `result` field narrowed to `Result`. */
 export type With<Result, Answer extends { readonly result: unknown }> = Omit<Answer, "result"> & {

@@ -51,7 +51,7 @@ import {
 } from "./events/subscription.ts";
 import type { SubmitOptions } from "./submit/submit-options.ts";
 import type { ClientStatus } from "./client-api.ts";
-import type { ClusterChange } from "@narses/membership/internal";
+import type { ClusterChange } from "@narses/membership";
 
 const FINAL_CODES: ReadonlySet<string> = new Set(["APP_REJECTED", "NOT_EXECUTED", "IN_DOUBT", "IDEMPOTENCY_CONFLICT"]);
 

@@ -33,6 +33,8 @@ export {
   type VerifiedReceipt,
 } from "./verify/receipt.ts";
 export {
+  checkBlockBytes,
+  checkCertificate,
   verifyBlock,
   verifyBlockBytes,
   verifyBlockChain,
@@ -40,35 +42,43 @@ export {
   type VerifiedBlock,
   type VerifiedChain,
 } from "./verify/block.ts";
-export { checkBlockBytes, checkCertificate } from "./verify/block.ts";
 export type { ReadOptions, StaleAnswer, StaleRange } from "./reads/stale-read.ts";
 export type { BlocksOptions } from "./blocks/block-stream.ts";
-export type { BlockOperation, DecodedBlock } from "./blocks/decode-block.ts";
+export { decodeAgreedBlock, type BlockOperation, type DecodedBlock } from "./blocks/decode-block.ts";
 export { cursorText, parseCursor, type EventCursor } from "./events/cursor.ts";
 export type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway/gateway-api.ts";
 export { connectGateway } from "./gateway/gateway-client.ts";
-export type { ReceiptPlace } from "./reads/fetch-receipt.ts";
+export { ATTEST_CALL, type ReceiptPlace } from "./reads/fetch-receipt.ts";
 export type { AppRefusal, BuiltInRefusalCode } from "./submit/result.ts";
 export { verifyRangeReceipt, type VerifiedRange } from "./verify/range-receipt.ts";
 export { verifyStateReceipt, type VerifiedState } from "./verify/state-receipt.ts";
 export {
+  ABANDON_CALL,
+  abandonmentOf,
+  abandons,
+  approvalsFor,
   approversOf,
   changeIdOf,
   changeTo,
   clusterIdOf,
   configDigestOf,
+  configTextOf,
   decodeNextEpoch,
   encodeNextEpoch,
+  expiryNoteOf,
   judgeChange,
   lastSlotFor,
+  parseAbandonment,
   parseClusterFile,
   parseWithdrawal,
+  placeText,
   signersOf,
   termsOf,
   VIEWS_PER_EPOCH,
   withdrawalOf,
   withExpiry,
   withPredecessor,
+  type Abandonment,
   type ChangeContext,
   type ChangeId,
   type ChangeProblem,
@@ -77,8 +87,9 @@ export {
   type EpochStart,
   type JudgedChange,
   type NextEpoch,
+  type OperationPlace,
   type Withdrawal,
-} from "@narses/membership/internal";
+} from "@narses/membership";
 export { Epochs } from "./epochs/epochs.ts";
 export { followByAsking, type AskingOptions } from "./epochs/fetch-links.ts";
 export { EPOCHS_CALL, linksOf, pollEpochs, type EpochPoll } from "./epochs/poll-epochs.ts";
@@ -87,6 +98,71 @@ export { verifySnapshotHead, type VerifiedSnapshotHead } from "./verify/snapshot
 export { verifyEvidence, type VerifiedEvidence } from "./verify/evidence.ts";
 export type { FailedCheck } from "./verify/invalid.ts";
 export { signChange } from "./epochs/sign-change.ts";
-export type { AsyncSigningKey } from "./support/signing.ts";
+export { withSignature, type AnySigningKey, type AsyncSigningKey } from "./support/signing.ts";
 export { syncDatabase, type DatabaseSync, type SyncOptions } from "./blocks/sync-database.ts";
-export type { LiveAnswer, LiveSource } from "./live/live-api.ts";
+export {
+  LIVE_QUESTIONS_MAX,
+  LIVE_STREAM_QUESTIONS_MAX,
+  WAITING_READS_MAX,
+  type Asker,
+  type LiveAnswer,
+  type LiveChange,
+  type LiveRequest,
+  type LiveSource,
+  type LiveStream,
+  type LiveUpdate,
+} from "./live/live-api.ts";
+export { requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
+export { ARCHIVED_CALL, archiveSigningInput } from "./verify/archive-report.ts";
+export {
+  acceptBlock,
+  acceptSnapshotHead,
+  acceptState,
+  withoutCertificate,
+  type AgreedBlock,
+} from "./verify/verifier.ts";
+export { BlockFeed } from "./blocks/block-feed.ts";
+export {
+  FOLLOW_BLOCKS_MAX,
+  FOLLOW_CALL,
+  FOLLOW_WAIT_MS_MAX,
+  MARK_CALL,
+  type FollowAnswer,
+  type FollowQuestion,
+} from "./blocks/follow-call.ts";
+export { Signal } from "./support/signal.ts";
+export {
+  acceptanceOf,
+  approvedOverride,
+  missingPledges,
+  overrideOf,
+  pledgeOf,
+  type AbandonRequest,
+} from "./epochs/abandon-rule.ts";
+export {
+  deliverAbandonment,
+  holdersOf,
+  obstacleTo,
+  stuckAt,
+  type AbandonAnswer,
+  type AbandonSurvey,
+  type AskReplicas,
+} from "./epochs/abandon-survey.ts";
+export { ConnectedClient } from "./client.ts";
+export { checkHistory, checkPosition, historyOf } from "./events/position.ts";
+export { withSortedFields } from "./submit/idempotency.ts";
+export { needsPriority } from "./submit/attempts.ts";
+export { SourceRace } from "./sources/race.ts";
+export { openSnapshot, type OpenSnapshot } from "./sources/snapshot-donors.ts";
+export type { SnapshotReader } from "./sources/snapshot-reader.ts";
+export { deadline, withDeadline } from "./support/deadline.ts";
+export { isFullPage, pageOfLinks } from "./epochs/link-pages.ts";
+export { useLinkNotes, type LinkNotes, type NotedEpoch } from "./epochs/link-notes.ts";
+export { approvedRules } from "./epochs/approved-rules.ts";
+export { readerKeyOf, withReaderKey } from "./connection/reader-key.ts";
+export { untilAborted } from "./support/abort.ts";
+export { ALIVE_MS } from "./gateway/attempt.ts";
+export { answerHashOf, liveSigningInput } from "./gateway/live-request.ts";
+export { SOCKET_PATH, SOCKET_STREAMS_MAX } from "./gateway/socket.ts";
+export { LiveAnswers, outcomeOf } from "./live/live-answers.ts";
+export { isKeyProof } from "./gateway/key-proof.ts";

@@ -1,9 +1,11 @@
 /** Defines and validates the options of `connect`, and fills in their defaults. */
 import {
-  NarsesError,
   bytesEqual,
   fromHex,
+  isSessionNumber,
+  NarsesError,
   toHex,
+  unawaitedLogger,
   untilItFails,
   type Application,
   type ClientTransport,
@@ -13,7 +15,6 @@ import {
   type Quorums,
   type SigningKey,
 } from "@narses/core";
-import { isSessionNumber, unawaitedLogger } from "@narses/core/internal";
 import type { AsyncSigningKey } from "./support/signing.ts";
 import { TIMER_MS_MAX, systemTimers, type Timers } from "./support/timers.ts";
 

@@ -1,5 +1,5 @@
 /** Tests how many signatures let a decision to abandon take effect in a cluster of four replicas. */
-import { abandonmentOf, clusterIdOf, signChange, type ClusterChange } from "@narses/membership/internal";
+import { abandonmentOf, clusterIdOf, signChange, type ClusterChange } from "@narses/membership";
 import { expect, test } from "vitest";
 import { clusterOf, keyOf } from "../../execution/test/support/members.ts";
 import { acceptanceOf, missingPledges, overrideOf, pledgeOf, type AbandonRequest } from "../src/epochs/abandon-rule.ts";

@@ -18,9 +18,7 @@ describe.each(files)("%s", (file) => {
       ([, specifier]) => specifier ?? "",
     );
     for (const specifier of imports)
-      expect(specifier).toMatch(
-        /^(@narses\/(core|crypto|wire|(core|membership)\/internal)|\.{1,2}\/[a-z-]+(\/[a-z-]+)?\.ts)$/,
-      );
+      expect(specifier).toMatch(/^(@narses\/(core|crypto|wire|membership)|\.{1,2}\/[a-z-]+(\/[a-z-]+)?\.ts)$/);
   });
 
   it("uses no global that browsers lack", () => {

@@ -1,6 +1,5 @@
 /** Tests the client's parser of cluster files. The tests in `test/browser` compare it with the replica's parser. */
-import { NarsesError, type ClusterConfig } from "@narses/core";
-import { parametersOf } from "@narses/core/internal";
+import { NarsesError, parametersOf, type ClusterConfig } from "@narses/core";
 import { clusterId } from "@narses/wire";
 import { hasher } from "@narses/crypto";
 import { describe, expect, it } from "vitest";

@@ -1,6 +1,7 @@
 /** Tests evidence in which a single fact decides whether the accused replica is guilty. */
 import {
   assert,
+  compactContents,
   digest,
   replicaId,
   requestId,
@@ -19,7 +20,6 @@ import {
   type ViewChange,
   type Votes,
 } from "@narses/core";
-import { compactContents } from "@narses/core/internal";
 import { expect, test } from "vitest";
 import { keyOf } from "../../execution/test/support/members.ts";
 import { verifyEvidence } from "../src/verify/evidence.ts";

@@ -1,17 +1,18 @@
 /**
  * Tests that evidence convicts a replica only by its own signatures, and that edited or mixed evidence proves nothing.
  */
-import type { epoch } from "@narses/core";
-import { claimsOf, compactContents } from "@narses/core/internal";
 import {
+  claimsOf,
+  compactContents,
   digest,
+  NULL_DIGEST,
   replicaId,
   requestId,
   seqNum,
   view,
-  NULL_DIGEST,
   type Batch,
   type Digest,
+  type epoch,
   type Evidence,
   type PreparedCertificate,
   type Signed,

@@ -1,5 +1,6 @@
 /** Describes each scenario as a list of steps. The model and the real processes both play that list. */
 import {
+  compactLogWindowMax,
   DEFAULT_PARAMETERS,
   defaultParameters,
   logWindowMax,
@@ -11,7 +12,6 @@ import {
   type Parameters,
   type Quorums,
 } from "@narses/core";
-import { compactLogWindowMax } from "@narses/core/internal";
 import { RESULT } from "./clusters/executed.ts";
 import { PROTOCOLS, type Cluster, type Load, type Protocol } from "./costs.ts";
 import { bundleBytes, shapeOf, sum, type BatchShape } from "./theory/sizes.ts";

@@ -1,9 +1,8 @@
 /** Adds the defaults of a Node process to a mirror: it connects like `connect`. */
 import type { AppClient, LiveSource } from "@narses/client";
 import type { Application, AppTypes, EventOf } from "@narses/core";
-import { within } from "@narses/host/internal";
-import type { Mirror, MirrorOptions } from "@narses/mirror";
-import { startMirror } from "@narses/mirror/internal";
+import { within } from "@narses/host";
+import { startMirror, type Mirror, type MirrorOptions } from "@narses/mirror";
 import { connect, type ConnectOptions } from "./connect.ts";
 
 /** The options of `follow`: those of `connect`, and those of the mirror. `cluster` and `app` are required. */

@@ -17,7 +17,14 @@ export {
   type Digest,
   type ClientId,
 } from "./protocol/ids.ts";
-export { SESSIONS_PER_ANCHOR, sessionAnchor, sessionNumber } from "./protocol/session-number.ts";
+export {
+  fitsSlot,
+  isSessionNumber,
+  SESSION_ANCHORS,
+  sessionAnchor,
+  sessionNumber,
+  SESSIONS_PER_ANCHOR,
+} from "./protocol/session-number.ts";
 export { toHex, fromHex, bytesEqual } from "./values/hex.ts";
 export { compareUtf8 } from "./values/utf8-order.ts";
 export {
@@ -55,61 +62,72 @@ export {
   type Parameters,
 } from "./config/parameters.ts";
 export {
-  VOTES_PER_FRAME_MAX,
-  votesPerFrameMax,
-  STATUS_SLOTS_MAX,
-  RECALL_FRAMES_MAX,
-  FRAME_BYTES_MAX,
   APPEND_BYTES_MAX,
   BUNDLES_PER_FETCH_MAX,
+  compactLogWindowMax,
+  FORK_HASHES_MAX,
+  FORK_RESULTS_MAX,
+  FRAME_BYTES_MAX,
+  logWindowMax,
   NODES_PER_FETCH_MAX,
+  PAGE_SPLIT_BYTES_MAX,
   PAGES_PER_FETCH_MAX,
+  PROMISE_BYTES_MAX,
+  RECALL_FRAMES_MAX,
+  STATE_BITS_MAX,
   STATE_CHUNK_BYTES_MAX,
   STATE_PAGE_BYTES_MAX,
-  STATE_BITS_MAX,
-  logWindowMax,
+  STATUS_SLOTS_MAX,
+  SUBPAGE_LEVELS_MAX,
+  SUBPAGE_NAME,
+  VOTES_PER_FRAME_MAX,
+  votesPerFrameMax,
 } from "./protocol/message-limits.ts";
 export {
-  SIGNATURE_SUITE,
   checkCluster,
+  CLIENTS_CHOICES,
+  clientsChoiceOf,
   READS_CHOICES,
-  type ReadRestriction,
+  SIGNATURE_SUITE,
   type Admins,
-  type ReplicaInfo,
   type ClusterConfig,
   type EngineConfig,
+  type ReadRestriction,
+  type ReplicaInfo,
 } from "./config/config.ts";
 export { originGenesis, originOf, ORIGIN_REASON_LENGTH_MAX, type Origin } from "./config/origin.ts";
-export { isStateMessage } from "./protocol/messages.ts";
-export type {
-  StatePart,
-  StatePage,
-  StateMessage,
-  Signed,
-  Operation,
-  Bundle,
-  Batch,
-  PrePrepare,
-  Vote,
-  Votes,
-  Checkpoint,
-  ViewChange,
-  NewView,
-  Outcome,
-  SignedBody,
-  BlockHeader,
-  VoteRef,
-  PreparedCertificate,
-  CommitCertificate,
-  StableCheckpoint,
-  Status,
-  CompactPrePrepare,
-  FetchBundles,
-  Recalled,
-  PeerMessage,
-  Reply,
-  ClientMessage,
-  ReplicaToClientMessage,
+export {
+  isStateMessage,
+  type Batch,
+  type BlockHeader,
+  type Bundle,
+  type Checkpoint,
+  type ClientMessage,
+  type CommitCertificate,
+  type CompactPrePrepare,
+  type FetchBundles,
+  type ForkReport,
+  type NewView,
+  type Operation,
+  type Outcome,
+  type PeerMessage,
+  type PreparedCertificate,
+  type PrePrepare,
+  type Recalled,
+  type ReplicaToClientMessage,
+  type Reply,
+  type Report,
+  type Signed,
+  type SignedBody,
+  type StableCheckpoint,
+  type StateMessage,
+  type StatePage,
+  type StatePart,
+  type Status,
+  type ViewChange,
+  type Vote,
+  type VoteRef,
+  type Votes,
 } from "./protocol/messages.ts";
 export { mintVerified, type Verified } from "./protocol/verified.ts";
 export type { LogRecord } from "./protocol/records.ts";
@@ -179,7 +197,13 @@ export {
   type StateMachine,
 } from "./application/application.ts";
 export { logApp } from "./application/log-app.ts";
-export { defineTable, type IndexedTable, type Row, type Table } from "./application/table.ts";
+export {
+  defineTable,
+  defineTableWithoutPinning,
+  type IndexedTable,
+  type Row,
+  type Table,
+} from "./application/table.ts";
 export {
   declareTypes,
   defineApplication,
@@ -195,11 +219,12 @@ export {
 export {
   conforming,
   defineStateMachine,
+  plainRefusalOf,
   SchemaMismatch,
   type Definition,
   type Issue,
 } from "./application/definition.ts";
-export { AnswersLater, atOnce, disown } from "./application/synchronous.ts";
+export { AnswersLater, atOnce, disown, isThenable, unawaited, unawaitedLogger } from "./application/synchronous.ts";
 export type { StandardSchema } from "./application/standard-schema.ts";
 export type {
   EngineTools,
@@ -237,6 +262,72 @@ export {
 } from "./ports/tracer.ts";
 export type { Evidence } from "./protocol/evidence.ts";
 export type { RangeReceipt, Receipt, SnapshotHead, StateProof, StateReceipt } from "./protocol/receipt.ts";
-export { piece, pieceOf } from "./values/slab.ts";
+export { copyInto, piece, pieceOf, withoutLargeSlab } from "./values/slab.ts";
 export { ENGINE_TITLES, isEngineName, traitsOf, type EngineName, type EngineTraits } from "./config/engines.ts";
 export { VERSION } from "./version.ts";
+export {
+  CommandError,
+  EXIT,
+  failureOf,
+  interrupted,
+  refusalOf,
+  usage,
+  type Exit,
+  type Failure,
+  type CommandRefusal,
+} from "./errors/failure.ts";
+export {
+  inSendingOrder,
+  isOutgoing,
+  seal,
+  type OutgoingEffect,
+  type Unsealed,
+  type VoteFrame,
+} from "./ports/outgoing.ts";
+export { AdminError, invalidOption } from "./errors/admin-error.ts";
+export { PRIVATE_FILES } from "./config/ignored-files.ts";
+export {
+  firstUseText,
+  IDEMPOTENCY_HASH_BYTES,
+  KEY_CONFLICT,
+  KEYS_FULL,
+  attemptLifetimeMs,
+  dated,
+  dateOf,
+  withoutDate,
+  KEY_REPEATED,
+  parseFirstUse,
+  type FirstUse,
+} from "./protocol/idempotency.ts";
+export { claimsOf, compactContents, reportOf, type Reporting } from "./protocol/report.ts";
+export { HELD_ENTRY_BYTES, ownBytes, ownText } from "./values/held.ts";
+export { parametersOf, profileNamed, switchesOf, WINDOW, type Profile } from "./config/profiles.ts";
+export {
+  isAfter,
+  isSwitchedOn,
+  RELEASES,
+  SWITCHES,
+  type Release,
+  type Switch,
+  type SwitchName,
+} from "./config/switches.ts";
+export { adviceOn } from "./application/work-advice.ts";
+export { IF_NEWER } from "./config/config-invalid.ts";
+export {
+  approvalOf,
+  checkRulesFile,
+  combineRules,
+  rulesAt,
+  rulesFileName,
+  rulesFolderOf,
+  withNewInstances,
+  type Approval,
+} from "./application/rules-files.ts";
+export { RulesFolder, type RulesFile } from "./application/rules-folder.ts";
+export { schemasOf } from "./application/rules-schemas.ts";
+export { highest } from "./values/highest.ts";
+export { acceptsPriorityRequests, hasVersion2 } from "./config/execution-version.ts";
+export { START_OVER } from "./errors/start-over.ts";
+export { SourcePace } from "./protocol/source-pace.ts";
+export { releaseNeededBy, requireKnownParameters, skippableIn, typoHint } from "./config/compatibility.ts";
+export type { Sketch, SketchHost, SketchMessage } from "./ports/sketch.ts";

@@ -26,3 +26,4 @@ export { executeSlot, mayExecuteNext, onExecuted } from "./execute.ts";
 export { considerOffer, finishTransfer, NO_LEADER, oldestKept, persistBase, requestTransfer } from "./catch-up.ts";
 export { amnesiaTick, settleBlank } from "./amnesia.ts";
 export { statusOf } from "./status.ts";
+export { batchBytes, hasRoom, messageBytes, newWindow, noteAcknowledged, noteSent, type SendWindow } from "./window.ts";

@@ -1,19 +1,19 @@
 /** Builders for the tests of Raft and Multi-Paxos. Every value is derived from its name. */
 import {
-  type Batch,
-  type Bundle,
-  type ClientId,
   DEFAULT_PARAMETERS,
-  type Digest,
-  type EngineConfig,
-  type EngineTools,
   epoch,
-  type Parameters,
   quorums,
   replicaId,
   requestId,
+  switchesOf,
+  type Batch,
+  type Bundle,
+  type ClientId,
+  type Digest,
+  type EngineConfig,
+  type EngineTools,
+  type Parameters,
 } from "@narses/core";
-import { switchesOf } from "@narses/core/internal";
 
 export const EPOCH = epoch(0);
 export const WALL_MS = 1_700_000_000_000;

@@ -1,5 +1,6 @@
 /** @narses/execution: executes ordered operations deterministically. It knows no engine, clock or network. */
 export {
+  approvalIn,
   appVersionIn,
   checkAppVersion,
   noteAppVersion,
@@ -22,17 +23,27 @@ export { ABANDONED, type Intercept, type RunningOperation } from "./executor/int
 export { logLater, RETURNED_PROMISE, runQuery } from "./executor/operation.ts";
 export { queryInPlace, readInPlace } from "./executor/query-in-place.ts";
 export { randomNumbers, slotSeed, TIMERS_PLACE } from "./executor/random.ts";
-export { guardDeterminism, type GuardOptions } from "./guard/guard.ts";
+export { guardDeterminism, guardWith, type GuardOptions } from "./guard/guard.ts";
 export { DeterminismViolation, type Hazard } from "./guard/violation.ts";
 export { REJECTION_CODE_LENGTH_MAX, RESULT_BYTES_MAX, TIMERS_PER_SLOT_MAX } from "./limits.ts";
-export { changeSchema, nextEpochOf } from "./reconfiguration/change.ts";
+export { changeSchema, nextEpochOf, type CurrentEpoch } from "./reconfiguration/change.ts";
 export { membershipOf } from "./reconfiguration/membership.ts";
 export { DecodedSessions } from "./sessions/decoded-sessions.ts";
 export { blocksOfReplies, type KeptReply } from "./sessions/reply-record.ts";
 export { findSession, type SessionAccess } from "./sessions/session-table.ts";
 export { allExecuted } from "./sessions/session.ts";
 export { endLease, leaseReader, leaseStore } from "./state/app-store.ts";
-export { appKey, CONFIG_KEY, type SessionName } from "./state/state-keys.ts";
+export { APP_KEY_BYTES_MAX, appKey, CONFIG_KEY, type SessionName } from "./state/state-keys.ts";
 export { nextTimer } from "./timers/timers.ts";
 export type { FailedTimer } from "./executor/due.ts";
-export { chargeOf, meterFor, workExceeded } from "./work/meter.ts";
+export { chargeOf, Meter, meterFor, workExceeded } from "./work/meter.ts";
+export { listPrice, readPrice, TIMER_PRICE, valuePrice, writePrice } from "./work/prices.ts";
+export { MINOR_SHARE } from "./work/slot-work.ts";
+export { noteWhileLoading, watchLoading, type LoadFinding } from "./guard/loading.ts";
+export { wouldReconfigure } from "./reconfiguration/approved.ts";
+export { keyHoldersIn } from "./sessions/key-counts.ts";
+export { isolated, withOwnGlobals } from "./executor/globals.ts";
+export { noteReloader } from "./guard/fresh.ts";
+export { UNKNOWN } from "./guard/unknown-traps.ts";
+export { needsParty, partyIn, type PartyVerdict } from "./executor/party.ts";
+export { hasWithdrawn } from "./reconfiguration/withdrawals.ts";

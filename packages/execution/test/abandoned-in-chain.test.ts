@@ -1,6 +1,6 @@
 /** Tests which operations a replay skips, and which records in the chain justify that. */
 import { digest, seqNum, type Batch, type Operation } from "@narses/core";
-import { abandonmentOf, changeTo, clusterIdOf, signChange, type ClusterChange } from "@narses/membership/internal";
+import { abandonmentOf, changeTo, clusterIdOf, signChange, type ClusterChange } from "@narses/membership";
 import { encodePayload, encodeResult } from "@narses/wire";
 import { expect, test } from "vitest";
 import { AbandonedInChain } from "../src/executor/abandoned-in-chain.ts";

@@ -1,6 +1,6 @@
 /** The reconfigurations that the replicas accept for a cluster with rules files. */
 import { epoch, NULL_DIGEST } from "@narses/core";
-import { changeTo, judgeChange } from "@narses/membership/internal";
+import { changeTo, judgeChange } from "@narses/membership";
 import { expect, test } from "vitest";
 import { testCluster } from "./support/cluster.ts";
 

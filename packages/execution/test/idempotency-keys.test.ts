@@ -1,6 +1,13 @@
 /** Idempotency keys in the replicated state. */
-import { AppRejection, defineStateMachine, seqNum, toHex, type CommitCertificate, type Operation } from "@narses/core";
-import { dated } from "@narses/core/internal";
+import {
+  AppRejection,
+  dated,
+  defineStateMachine,
+  seqNum,
+  toHex,
+  type CommitCertificate,
+  type Operation,
+} from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodeResult } from "@narses/wire";
 import * as fc from "fast-check";

@@ -1,6 +1,13 @@
 /** With `admitsByParty`, execution asks `partyOf` once for each bundle, and the parties share the table of sessions. */
-import { seqNum, toHex, type Application, type Bundle, type CommitCertificate, type Parameters } from "@narses/core";
-import { dated } from "@narses/core/internal";
+import {
+  dated,
+  seqNum,
+  toHex,
+  type Application,
+  type Bundle,
+  type CommitCertificate,
+  type Parameters,
+} from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodeResult, encodePayload } from "@narses/wire";
 import { describe, expect, test } from "vitest";

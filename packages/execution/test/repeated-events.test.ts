@@ -1,7 +1,6 @@
 /** A bundle may be ordered twice, for example after a view change. Its events must reach subscribers once. */
 import { changeTo, Epochs } from "@narses/client";
-import { defineStateMachine, epoch, seqNum, toHex, type CommitCertificate } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
+import { defineStateMachine, epoch, seqNum, toHex, type CommitCertificate, type Profile } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodeResult } from "@narses/wire";
 import { expect, test } from "vitest";

@@ -1,25 +1,57 @@
 /** The HTTP gateway of any application, and the certificates and tokens of every server. */
-export { toJson } from "./http/exact-json.ts";
+export { parseExactJson, toJson } from "./http/exact-json.ts";
 export { forwardBundle, type ForwardedOutcome } from "./http/forward.ts";
 export { HttpError } from "./http/http-error.ts";
 export type {
   GatewayConnection,
   GatewayGuard,
+  GatewayMirror,
   GatewayOptions,
   GatewayRoutes,
   GatewaySigner,
+  MirrorGatewayOptions,
   SignedAnswer,
 } from "./http/options.ts";
-export { requireQuorum } from "./http/quorum.ts";
+export { awaitQuorum, executedSeq, requireQuorum } from "./http/quorum.ts";
 export type { Rate } from "./http/rate-limit.ts";
-export { receiptText } from "./http/receipts.ts";
+export { RECEIPT_TYPE, receiptDocument, receiptText } from "./http/receipts.ts";
 export { startGateway, type Gateway } from "./http/server.ts";
 export {
+  CREDENTIALS_POLL_MS,
   expiryOf,
   readCertificate,
   reloadCertificate,
   type Certificate,
   type CertificateFiles,
 } from "./listen/certificates.ts";
-export { readTokens, type TokenRole, type Tokens } from "./listen/tokens.ts";
-export { formatAddress, isLoopback, type Address } from "./listen/address.ts";
+export {
+  bearerToken,
+  parseSingleToken,
+  parseTokens,
+  readTokenFile,
+  readTokens,
+  type KeyedTokens,
+  type TokenRole,
+  type Tokens,
+} from "./listen/tokens.ts";
+export { formatAddress, isLoopback, parseAddress, type Address } from "./listen/address.ts";
+export { eventDocument } from "./http/event-hub.ts";
+export { fromJsonSchema, jsonSchemaOf } from "./http/json-schema.ts";
+export { KeyJournal } from "./http/key-journal.ts";
+export { keyConflict, operationHash } from "./http/keyed-submits.ts";
+export { checkExposure, checkServiceExposure } from "./listen/exposure.ts";
+export { createSigner } from "./http/signer.ts";
+export { createSignerPool, type ClosingSigner } from "./http/signer-pool.ts";
+export { createHttpServer, readBody, sendPage, whenAnswered, whyPageIsRefused } from "./listen/http.ts";
+export { hasTrustedCertificate, listen, urlOf, type Listener, type PortOptions } from "./listen/listener.ts";
+export {
+  gatewayPages,
+  jsonPage,
+  probePage,
+  replicaMetrics,
+  textPage,
+  type Metric,
+  type Page,
+  type Pages,
+} from "./listen/pages.ts";
+export { openProbePorts, parseProbeUrls } from "./listen/probe-ports.ts";

@@ -6,20 +6,32 @@ export { saveSnapshot, type SnapshotInfo, type SnapshotOptions, type SnapshotPro
 export { certifiedBlock, lastLogged, runningSource, stoppedSource, type StateSource } from "./backup/source.ts";
 export { verifySnapshot } from "./backup/verify.ts";
 export { CLUSTER_FILE_BYTES_MAX, loadCluster, parseCluster } from "./home/cluster-file.ts";
-export { createCluster, type CreateClusterOptions, type CreatedCluster } from "./home/create-cluster.ts";
+export {
+  createCluster,
+  createClusterWith,
+  type CreateClusterOptions,
+  type CreatedCluster,
+} from "./home/create-cluster.ts";
 export { createMember, type CreateMemberOptions } from "./home/create-member.ts";
 export { isLoopbackAddress } from "./home/endpoints.ts";
 export { followFile, readEpochs } from "./home/epochs-file.ts";
 export { createParty, fingerprintOf, joinCluster, placeIn } from "./home/founding.ts";
-export { freeBytesOf } from "@narses/storage/internal";
-export { loadHome, loadHomeFiles, REPLICA_FILE_BYTES_MAX, type HomeFiles, type ReplicaHome } from "./home/home.ts";
+export { freeBytesOf } from "@narses/storage";
+export {
+  loadHome,
+  loadHomeFiles,
+  readHomeFiles,
+  REPLICA_FILE_BYTES_MAX,
+  type HomeFiles,
+  type ReplicaHome,
+} from "./home/home.ts";
 export { clientKeysOf, loadMember, type MemberFile } from "./home/member-file.ts";
 export { openAccessOf } from "./home/open-access.ts";
 export { openFilesLimit, shareOpenFiles } from "./home/open-files.ts";
 export { findHolder, holderOf, type Holder } from "./offline/holder.ts";
 export type { InspectedRecord, LogDamage, LogInspection } from "./offline/log-inspection.ts";
 export { inspectHome, whyStopped, type StoppedReplica } from "./offline/offline-why.ts";
-export { within } from "./reconfiguration/pause.ts";
+export { untilLate } from "./reconfiguration/pause.ts";
 export { trialOf, untried } from "./reconfiguration/preflight.ts";
 export type { Readiness } from "./reconfiguration/readiness.ts";
 export type { Rehearsal } from "./reconfiguration/upgrade-dry-run.ts";
@@ -39,3 +51,19 @@ export {
 export { isTracingOff } from "./telemetry/otel-environment.ts";
 export { createFileLogger } from "./telemetry/file-logger.ts";
 export { createPinoLogger } from "./telemetry/pino-logger.ts";
+export { userOf } from "./home/file-access.ts";
+export { jsonText, linkFileOf, linkFilesBeside, linkFilesOf, writeClusterFile } from "./home/link-files.ts";
+export { dryStart } from "./start/dry-start.ts";
+export { within } from "./home/time-limit.ts";
+export { PLAN_BYTES_MAX } from "./limits.ts";
+export type { MailboxAnswer } from "./reconfiguration/mailbox.ts";
+export { mailboxAnswer, plansSigningInput } from "./reconfiguration/plans-call.ts";
+export {
+  fateOf,
+  keysThatCount,
+  planIdOf,
+  readSteps,
+  withSignatures,
+  type PostedStep,
+  type ReadStep,
+} from "./reconfiguration/posted-plan.ts";

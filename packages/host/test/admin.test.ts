@@ -8,7 +8,7 @@ import { newCounters } from "../../runtime/src/telemetry/counters.ts";
 import { ADMIN_CONNECTIONS_MAX, ADMIN_HEADER_BYTES_MAX } from "../src/limits.ts";
 import { STALLED_MS } from "../../runtime/src/limits.ts";
 import { startAdmin } from "../src/admin/admin.ts";
-import { parseAddress } from "@narses/gateway/internal";
+import { parseAddress } from "@narses/gateway";
 import { Distribution, newMeasures } from "../../runtime/src/telemetry/distribution.ts";
 import { healthOf } from "../../runtime/src/diagnostics/health.ts";
 import { createMetrics } from "../../runtime/src/diagnostics/metrics.ts";

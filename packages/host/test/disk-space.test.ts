@@ -2,7 +2,7 @@ import { afterEach, describe, expect, test } from "vitest";
 import { newCounters } from "../../runtime/src/telemetry/counters.ts";
 import type { Disk } from "../../runtime/src/base/stores.ts";
 import { createDiskSpace, type DiskSpace } from "../../runtime/src/loop/disk-space.ts";
-import { freeBytesOf } from "@narses/storage/internal";
+import { freeBytesOf } from "@narses/storage";
 import { DISK_CHECK_MS, DISK_RESERVE_BYTES_DEFAULT, DISK_RESUME_FACTOR } from "../../runtime/src/limits.ts";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
 import { until } from "../../../test/support/wait.ts";

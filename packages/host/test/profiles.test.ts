@@ -1,7 +1,7 @@
 /** A new cluster follows a profile, and input that this release does not know is explained. */
 import { join } from "node:path";
 import { parseClusterFile } from "@narses/client";
-import { parametersOf, RELEASES } from "@narses/core/internal";
+import { parametersOf, RELEASES } from "@narses/core";
 import { afterEach, expect, test, vi } from "vitest";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 import { createCluster, createMember, parseCluster } from "../src/index.ts";

@@ -1,8 +1,7 @@
 /** Tests lost and damaged vote logs on real disks: which starts are refused, and when a replica votes again. */
 import { open, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { replicaId, type StateMachine } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
+import { replicaId, type Profile, type StateMachine } from "@narses/core";
 import { createMemoryNetwork, type MemoryNetwork } from "@narses/network";
 import { lockDataDirectory } from "@narses/storage";
 import { afterEach, describe, expect, test } from "vitest";

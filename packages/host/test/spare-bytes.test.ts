@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { openStateStore } from "@narses/storage";
-import { freeBytesOf } from "@narses/storage/internal";
+import { freeBytesOf, openStateStore } from "@narses/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { temporaryDirectory } from "../../../test/support/directories.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
@@ -11,7 +10,7 @@ vi.mock("@narses/storage", async (original) => {
   const real = await original<{ openStateStore: typeof openStateStore }>();
   return { ...real, openStateStore: vi.fn(real.openStateStore) };
 });
-vi.mock("@narses/storage/internal", async (original) => ({ ...(await original<object>()), freeBytesOf: vi.fn() }));
+vi.mock("@narses/storage", async (original) => ({ ...(await original<object>()), freeBytesOf: vi.fn() }));
 
 test("the state store learns how much room the disk has beyond the reserve, so that it can clean in time", async () => {
   const [port = 0] = await reservePorts(1);

@@ -8,6 +8,7 @@
 import {
   fromHex,
   quorums,
+  requireKnownParameters,
   seqNum,
   toHex,
   type ClusterConfig,
@@ -16,7 +17,6 @@ import {
   type SeqNum,
   type SigningKey,
 } from "@narses/core";
-import { requireKnownParameters } from "@narses/core/internal";
 import { verifyingKey } from "@narses/crypto";
 import { canonicalJson, DOMAIN } from "@narses/wire";
 import { parseClusterFile } from "./cluster-file.ts";

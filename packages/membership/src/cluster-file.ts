@@ -3,18 +3,20 @@
  * accept the same files as `loadCluster` does, and give them the same cluster id.
  */
 import {
-  DEFAULT_PARAMETERS,
-  NarsesError,
-  PARAMETER_DEFAULTS,
-  READS_CHOICES,
-  SIGNATURE_SUITE,
   checkCluster,
+  DEFAULT_PARAMETERS,
   defaultParameters,
   epoch,
   faultsTolerated,
   fromHex,
+  IF_NEWER,
+  NarsesError,
+  PARAMETER_DEFAULTS,
   quorums,
+  READS_CHOICES,
   replicaId,
+  SIGNATURE_SUITE,
+  skippableIn,
   withParameters,
   type Admins,
   type ClusterConfig,
@@ -22,7 +24,6 @@ import {
   type Parameters,
   type ReplicaInfo,
 } from "@narses/core";
-import { IF_NEWER, skippableIn } from "@narses/core/internal";
 import { hasher, verifyingKey } from "@narses/crypto";
 import { clusterId } from "@narses/wire";
 

@@ -10,7 +10,7 @@ import {
   signChange,
   type Abandonment,
   type OperationPlace,
-} from "../src/internal.ts";
+} from "../src/index.ts";
 
 const decision: Abandonment = { seq: 7, batch: "ab".repeat(32), bundle: 1, index: 1, rest: true };
 

@@ -1,7 +1,7 @@
 /** Tests how a reconfiguration gets its expiry. */
 import { expect, test } from "vitest";
 import { clusterOf } from "../../execution/test/support/members.ts";
-import { changeTo, expiryNoteOf, termsOf, withExpiry } from "../src/internal.ts";
+import { changeTo, expiryNoteOf, termsOf, withExpiry } from "../src/index.ts";
 
 const next = clusterOf(4);
 const change = changeTo(next);

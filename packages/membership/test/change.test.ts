@@ -17,7 +17,7 @@ import {
   signChange,
   withPredecessor,
   type ClusterChange,
-} from "../src/internal.ts";
+} from "../src/index.ts";
 
 const KEYS = [...names(4), "new"].map(keyOf);
 const cluster: ClusterConfig = { ...clusterOf(4), appVersion: 2 };

@@ -1,7 +1,7 @@
 /** Tests the bounds of a cluster file's fields. Replicas parse the text of every reconfiguration in the same way. */
 import { expect, test } from "vitest";
 import { clusterOf, member } from "../../execution/test/support/members.ts";
-import { parseClusterFile } from "../src/internal.ts";
+import { parseClusterFile } from "../src/index.ts";
 
 const cluster = clusterOf(1);
 const textWith = (fields: object): string => JSON.stringify({ ...cluster, ...fields });

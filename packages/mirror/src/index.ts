@@ -3,6 +3,6 @@ export { fetchAgreedBlock } from "./fetch/agreed-block.ts";
 export { codecOf } from "./fetch/codec.ts";
 export { fetchBlock, fetchBlocks, fetchHead, isBlockUnavailable, type Head } from "./fetch/fetch-blocks.ts";
 export type { Mirror, MirrorAnswer, MirrorListeners, MirrorQueryOptions } from "./follow/mirror-api.ts";
-export { openMirror, type MirrorOptions } from "./follow/open-mirror.ts";
+export { openMirror, startMirror, type MirrorOptions } from "./follow/open-mirror.ts";
 export { openReplay, type Replay } from "./replay/replay.ts";
 export { verifyChain, type ChainOptions, type ChainReport } from "./verify/verify-chain.ts";

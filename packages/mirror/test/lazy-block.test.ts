@@ -1,6 +1,6 @@
 import { deepStrictEqual } from "node:assert";
 import { inspect } from "node:util";
-import { decodeAgreedBlock, type AgreedBlock } from "@narses/client/internal";
+import { decodeAgreedBlock, type AgreedBlock } from "@narses/client";
 import { encodePayload, encodeResult } from "@narses/wire";
 import { expect, test, vi } from "vitest";
 import { lazyBlock } from "../src/follow/lazy-block.ts";

@@ -1,6 +1,5 @@
 /** Checks the bound on the reads that wait for a mirror. */
-import { systemTimers } from "@narses/client";
-import { WAITING_READS_MAX } from "@narses/client/internal";
+import { systemTimers, WAITING_READS_MAX } from "@narses/client";
 import { expect, test } from "vitest";
 import { Readers } from "../src/live/readers.ts";
 

@@ -1,10 +1,10 @@
 /** Reads snapshots in counted time from donors that answer with the replica's own code, but are slow or lie. */
-import { openSnapshot } from "@narses/client/internal";
+import { openSnapshot } from "@narses/client";
 import { NarsesError, seqNum } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { SNAPSHOT_TABLE_ENTRIES_MAX } from "@narses/runtime";
 import { memoryStateStore, tableEntries, treeOf, type StateCheckpoint } from "@narses/storage";
-import { PageOrder, readPage, type PageId } from "@narses/storage/portable/internal";
+import { PageOrder, readPage, type PageId } from "@narses/storage/portable";
 import { expect, test } from "vitest";
 import { bytesRepeated, DonorLinks, QUICK, rateKept, THIRD_DONORS } from "../../../test/support/donors.ts";
 import { FakeTimers } from "../../client/test/support/fake-timers.ts";

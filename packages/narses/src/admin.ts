@@ -16,6 +16,6 @@ export {
   type ClusterHealth,
   type Goal,
   type Plan,
-} from "@narses/admin/internal";
-export { AdminError } from "@narses/core/internal";
+} from "@narses/admin";
+export { AdminError } from "@narses/core";
 export { createMember, restoreCluster, restoreHome, verifySnapshot } from "@narses/host";

@@ -113,7 +113,7 @@ export {
   type Program,
   type Rate,
   type ReceiptWriter,
-  type Refusal,
+  type CommandRefusal,
   type Register,
   type ReplicaReport,
   type ReplicaState,
@@ -128,5 +128,5 @@ export {
   type Tokens,
   type VerifyOptions,
 } from "@narses/cli";
-export { confirmedNotices, visible } from "@narses/admin/internal";
-export { openRecords, type RecordStore } from "@narses/storage/internal";
+export { confirmedNotices, visible } from "@narses/admin";
+export { openRecords, type RecordStore } from "@narses/storage";

@@ -40,5 +40,5 @@ export {
   whenAnswered,
   type Metric,
   type Pages,
-} from "@narses/gateway/internal";
+} from "@narses/gateway";
 export { replaceFile } from "@narses/storage";

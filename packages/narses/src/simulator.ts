@@ -1,5 +1,5 @@
 /** `narses/simulator` runs an application in a simulated cluster with faults. One seed determines the whole run. */
-export type { Sketch, SketchHost, SketchMessage } from "@narses/core/internal";
+export type { Sketch, SketchHost, SketchMessage } from "@narses/core";
 export {
   describePlan,
   FAULT_KINDS,

@@ -7,21 +7,24 @@
  * The folders are the parts of the protocol, and they call each other where the protocol needs it. Only `state` imports
  * from no other folder. No files import each other in a cycle.
  */
-import type {
-  Effect,
-  EngineConfig,
-  EngineStatus,
-  EngineTools,
-  Input,
-  OrderingEngine,
-  OwnMessage,
-  PeerMessage,
-  Recovered,
-  Rejection,
-  ReplicaId,
+import {
+  assert,
+  assertNever,
+  InvariantViolation,
+  view,
+  type Effect,
+  type EngineConfig,
+  type EngineStatus,
+  type EngineTools,
+  type Input,
+  type OrderingEngine,
+  type OwnMessage,
+  type PeerMessage,
+  type Recovered,
+  type Rejection,
+  type ReplicaId,
+  type Reporting,
 } from "@narses/core";
-import { assert, assertNever, view, InvariantViolation } from "@narses/core";
-import type { Reporting } from "@narses/core/internal";
 import { onCheckpoint, onCheckpointed, onStableProof } from "./checkpoints/checkpoint.ts";
 import { isPriorityRequest, onPriorityRequest, servePriorityRequests } from "./batching/priority-requests.ts";
 import { spreadVotes } from "./linear/collector.ts";

@@ -1,5 +1,5 @@
 /** Draws the replicas in a ring, with the messages that travel between them. The lists offer the same by keyboard. */
-import { CLIENT } from "@narses/scenarios/internal";
+import { CLIENT } from "@narses/scenarios";
 import type { VNode } from "preact";
 import type { Fork, Message, Replica } from "../src/model/frame.ts";
 import { toneOf } from "./parts.tsx";

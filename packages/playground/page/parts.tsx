@@ -1,5 +1,5 @@
 /** Small components that several parts of the page share. */
-import { CLIENT_REQUESTS } from "@narses/scenarios/internal";
+import { CLIENT_REQUESTS } from "@narses/scenarios";
 import type { ComponentChildren, VNode } from "preact";
 
 export function Card({ id, title, children }: { id: string; title: string; children: ComponentChildren }): VNode {

@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Trace } from "@narses/scenarios/internal";
+import type { Trace } from "@narses/scenarios";
 
 const sources = new URL("../page/", import.meta.url);
 /** The installed package has no sources, so its build stores the finished page here. */

@@ -1,6 +1,6 @@
 /** Plays the forks of small sketches without a browser. */
-import type { Sketch, SketchMessage } from "@narses/core/internal";
-import type { SketchStep } from "@narses/scenarios/internal";
+import type { Sketch, SketchMessage } from "@narses/core";
+import type { SketchStep } from "@narses/scenarios";
 import { expect, test } from "vitest";
 import type { Message } from "../src/model/frame.ts";
 import { NEXT } from "../src/model/link.ts";

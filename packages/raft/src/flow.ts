@@ -3,10 +3,8 @@
  * matches, and then streams appends within a window. Heartbeats also detect losses. Each names the last slot sent, and
  * a follower that lacks that slot reports a mismatch.
  */
-import type { ReplicaId, SeqNum } from "@narses/core";
-import { seqNum } from "@narses/core";
-import { beginHeartbeat, heartbeatTicks } from "@narses/crash";
-import { hasRoom, messageBytes, noteAcknowledged, noteSent } from "@narses/crash/internal";
+import { seqNum, type ReplicaId, type SeqNum } from "@narses/core";
+import { beginHeartbeat, hasRoom, heartbeatTicks, messageBytes, noteAcknowledged, noteSent } from "@narses/crash";
 import { APPENDS_IN_FLIGHT_MAX } from "./limits.ts";
 import { entryAt, lastOf, lastWithin, next, termAt } from "./log.ts";
 import type { Appended, Entry, Mismatch, Point } from "./messages.ts";

@@ -1,7 +1,6 @@
 /** Forwards waiting requests to the leader or, at the leader, appends them to the log. It runs in every step. */
 import type { Bundle } from "@narses/core";
-import { considerRequests, handedOn, startQueue } from "@narses/crash";
-import { batchBytes } from "@narses/crash/internal";
+import { batchBytes, considerRequests, handedOn, startQueue } from "@narses/crash";
 import { lastOf, next } from "./log.ts";
 import type { Entry } from "./messages.ts";
 import { latest, post, type Replica } from "./state.ts";

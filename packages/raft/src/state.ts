@@ -2,10 +2,8 @@
  * The state of one Raft replica, as a plain record. It adds the log and the election to the state that both crash
  * engines share. Only the term, the vote, the log and its base are durable.
  */
-import type { Effect, ReplicaId, SeqNum, View } from "@narses/core";
-import { seqNum } from "@narses/core";
-import type { CrashPeer, CrashReplica } from "@narses/crash";
-import { newWindow, type SendWindow } from "@narses/crash/internal";
+import { seqNum, type Effect, type ReplicaId, type SeqNum, type View } from "@narses/core";
+import { newWindow, type CrashPeer, type CrashReplica, type SendWindow } from "@narses/crash";
 import type { Log } from "./log.ts";
 import type { Append, Entry, Point, Raft, RaftMessage, Refusal, Reminder, Target } from "./messages.ts";
 

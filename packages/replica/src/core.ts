@@ -5,7 +5,6 @@
 export {
   changeTo,
   configDigestOf,
-  withPredecessor,
   connect,
   Epochs,
   linksOf,
@@ -13,12 +12,13 @@ export {
   verifyReceipt,
   verifyStateReceipt,
   VIEWS_PER_EPOCH,
+  withPredecessor,
   type AppClient,
   type ClusterChange,
+  type FollowAnswer,
   type Membership,
   type Timers,
 } from "@narses/client";
-export { type FollowAnswer } from "@narses/client/internal";
 export { defineStateMachine } from "@narses/core";
 export {
   DeterminismViolation,

@@ -2,10 +2,9 @@
 import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload, type SourceMapping } from "node:module";
 import { pathToFileURL } from "node:url";
-import { NarsesError, toHex, versionOf, type Application } from "@narses/core";
-import { rulesFileName, type RulesFile } from "@narses/core/internal";
+import { NarsesError, rulesFileName, toHex, versionOf, type Application, type RulesFile } from "@narses/core";
 import { sha256 } from "@narses/crypto";
-import { isolated, withOwnGlobals } from "@narses/execution/internal";
+import { isolated, withOwnGlobals } from "@narses/execution";
 import { evaluatorOf } from "./evaluate.ts";
 
 /** The first line of a file of release 0.5 is a comment of this form. Later files begin with a block comment. */

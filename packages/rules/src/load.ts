@@ -2,8 +2,7 @@
 import { accessSync, constants, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { NarsesError, type Application } from "@narses/core";
-import { combineRules, RulesFolder } from "@narses/core/internal";
+import { combineRules, NarsesError, RulesFolder, type Application } from "@narses/core";
 import { StoredFile } from "./file.ts";
 
 const FILE_NAME = /^v([1-9]\d{0,9})\.cjs$/;

@@ -12,6 +12,7 @@ import {
   defineApplication,
   defineStateMachine,
   defineTable,
+  defineTableWithoutPinning,
   faultsTolerated,
   fromHex,
   InvariantViolation,
@@ -22,7 +23,6 @@ import {
   SchemaMismatch,
   toHex,
 } from "@narses/core";
-import { defineTableWithoutPinning } from "@narses/core/internal";
 import { hasher, verifyingKey } from "@narses/crypto";
 
 /** The exports of `narses` and `narses/protocol` that rules may import. */

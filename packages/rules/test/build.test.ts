@@ -1,8 +1,7 @@
 /** What `narses build` puts into a rules file, and what it refuses. */
 import { cpSync, existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { conforming } from "@narses/core";
-import { rulesAt } from "@narses/core/internal";
+import { conforming, rulesAt } from "@narses/core";
 import { guardDeterminism } from "@narses/execution";
 import { expect, test } from "vitest";
 import { linkZod, shop, writeFiles, ZOD } from "../../../test/support/rules-project.ts";

@@ -1,10 +1,8 @@
 /** What one instance of a rules file shares with other instances and other files, and what the guard finds there. */
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Application } from "@narses/core";
-import { checkRulesFile } from "@narses/core/internal";
-import { guardDeterminism } from "@narses/execution";
-import { noteReloader } from "@narses/execution/internal";
+import { checkRulesFile, type Application } from "@narses/core";
+import { guardDeterminism, noteReloader } from "@narses/execution";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { reloaderOf } from "../src/build/reload.ts";
 import { loadRules } from "../src/load.ts";

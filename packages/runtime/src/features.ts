@@ -1,5 +1,4 @@
-import { oldestVersionOf, versionOf, type Application } from "@narses/core";
-import { rulesFolderOf, SWITCHES, type Approval } from "@narses/core/internal";
+import { oldestVersionOf, rulesFolderOf, SWITCHES, versionOf, type Application, type Approval } from "@narses/core";
 
 /**
  * Features that change how a replica judges an ordered operation. A replica that lacks one would compute another

@@ -1,14 +1,16 @@
 /** Only a quorum's signed decision skips an operation, in a replica and in a replay. The stored forms are pinned. */
-import { Epochs, signChange, type ClusterChange } from "@narses/client";
 import {
   abandonmentOf,
   acceptanceOf,
   deliverAbandonment,
+  Epochs,
   overrideOf,
   pledgeOf,
+  signChange,
   type AbandonRequest,
   type AskReplicas,
-} from "@narses/client/internal";
+  type ClusterChange,
+} from "@narses/client";
 import {
   digest,
   seqNum,

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { replicaId } from "@narses/core";
-import { parametersOf } from "@narses/core/internal";
+import { parametersOf, replicaId } from "@narses/core";
 import type { PeerState } from "@narses/network";
 import { Pacer, type Payload } from "../src/loop/pacer.ts";
 

@@ -1,6 +1,5 @@
 /** Tests state transfer among full replicas, with empty disks, Byzantine and silent donors, crashes and divergence. */
-import { seqNum, type StateMachine } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
+import { seqNum, type Profile, type StateMachine } from "@narses/core";
 import { STATE_VALUE_BYTES_MAX } from "@narses/storage";
 import { TAG } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";

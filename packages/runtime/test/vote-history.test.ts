@@ -6,9 +6,9 @@ import {
   MemoryFileSystem,
   openVoteLog,
   readSuperblock,
+  SuperblockFile,
   updateSuperblock,
 } from "@narses/storage/portable";
-import { SuperblockFile } from "@narses/storage/portable/internal";
 import { describe, expect, test } from "vitest";
 import type { Mark } from "../src/vote-history/noted.ts";
 import { openVoteHistory, type VoteHistoryOptions } from "../src/vote-history/open.ts";

@@ -1,6 +1,5 @@
 /** Describes the application under simulation: an unchanged state machine and a generator of client operations. */
-import type { OrderedReader, StateMachine } from "@narses/core";
-import { rulesFolderOf, withNewInstances } from "@narses/core/internal";
+import { rulesFolderOf, withNewInstances, type OrderedReader, type StateMachine } from "@narses/core";
 import { counterApp } from "./replica/counter-app.ts";
 import type { Random } from "./base/random.ts";
 

@@ -13,7 +13,7 @@ export {
   type RunPlan,
   type SimOptions,
 } from "./options.ts";
-export type { Random } from "./base/random.ts";
+export { Random } from "./base/random.ts";
 export type { Counts } from "./coverage/coverage.ts";
 export { POLICY_NAMES, type PolicyName } from "./adversaries/index.ts";
 export { type FailureKind, Violation } from "./base/violation.ts";
@@ -28,3 +28,10 @@ export {
   shortDigest,
   type NameDigest,
 } from "./format/format.ts";
+export { type Effect, secondsNeeded } from "./costs/effect.ts";
+export { FAULTS, type FaultName } from "./costs/faults.ts";
+export { type Experiment, measureService } from "./costs/measure.ts";
+export type { Service } from "./costs/service.ts";
+export { PRICES } from "./costs/setting.ts";
+export { describeDistances, LAYOUTS, type Distances } from "./links/distances.ts";
+export { ddmin } from "./minimise/ddmin.ts";

@@ -6,7 +6,7 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import process from "node:process";
 import { logApp, type StateMachine } from "@narses/core";
-import { noteReloader, watchLoading } from "@narses/execution/internal";
+import { noteReloader, watchLoading } from "@narses/execution";
 import { loadRules } from "@narses/rules";
 import type { NextOperation } from "./application.ts";
 import { Random } from "./base/random.ts";
@@ -55,7 +55,7 @@ export async function loadAppModule(
   const app = stateMachineOf(exports, full);
   for (const text of misspeltMembers(app)) warn(text);
   if (guard === true)
-    await (await import("@narses/rules/internal")).reloaderOf(full).then(
+    await (await import("@narses/rules")).reloaderOf(full).then(
       (load) => noteReloader(app, load),
       (error: Error) => warn(`the guard cannot compare it with a fresh instance, because ${error.message}`),
     );

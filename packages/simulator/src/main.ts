@@ -4,8 +4,7 @@
  * of failure (see `cli/exit.ts`).
  */
 import process from "node:process";
-import type { EngineName } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
+import type { EngineName, Profile } from "@narses/core";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { POLICY_NAMES } from "./adversaries/index.ts";
 import { EXIT, type ExitCode } from "./cli/exit.ts";

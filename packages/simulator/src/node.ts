@@ -10,10 +10,10 @@ import type {
   LogRecord,
   OrderingEngine,
   ReplicaId,
+  Reporting,
   SeqNum,
   Signer,
 } from "@narses/core";
-import type { Reporting } from "@narses/core/internal";
 import type { Policy } from "./adversaries/policy.ts";
 import type { Fault } from "./faults/budget.ts";
 import type { MachineClock } from "./clocks/machine-clock.ts";

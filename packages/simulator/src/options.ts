@@ -2,13 +2,17 @@
 import {
   CATCH_UP_TICKS_MAX,
   DEFAULT_PARAMETERS,
-  type EngineName,
   faultsTolerated,
-  type Parameters,
+  isSwitchedOn,
+  profileNamed,
   quorums,
+  SWITCHES,
+  switchesOf,
+  type EngineName,
+  type Parameters,
+  type Profile,
   type Quorums,
 } from "@narses/core";
-import { isSwitchedOn, profileNamed, SWITCHES, switchesOf, type Profile } from "@narses/core/internal";
 import { describeAge, type Age } from "./age/age.ts";
 import { SESSION_WINDOW } from "./engine/app.ts";
 import type { Fault } from "./faults/budget.ts";

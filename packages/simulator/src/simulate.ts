@@ -3,8 +3,7 @@
  * recover. `SimResult` describes how the run ended.
  */
 import process from "node:process";
-import { oldestVersionOf, versionOf, type StateMachine } from "@narses/core";
-import { switchesOf } from "@narses/core/internal";
+import { oldestVersionOf, switchesOf, versionOf, type StateMachine } from "@narses/core";
 import { isStateMachine, type Application, type Invariant, type NextOperation } from "./application.ts";
 import { diskId } from "./coverage/catalogue.ts";
 import type { Counts } from "./coverage/coverage.ts";

@@ -1,7 +1,6 @@
 /** The oracles `wait` and `work` fail under the rules of release 0.4, and hold under today's. */
 import { changeTo, signChange } from "@narses/client";
-import { epoch, toHex } from "@narses/core";
-import { parametersOf } from "@narses/core/internal";
+import { epoch, parametersOf, toHex } from "@narses/core";
 import { sha256, signingKeyFromSeed } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
 import { expect, test } from "vitest";

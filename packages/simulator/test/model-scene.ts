@@ -1,20 +1,21 @@
 /** Four scripted engines under the compact view change, which the oracle `model` watches. One of them may lie. */
 import {
-  type Digest,
+  claimsOf,
+  compactContents,
+  DEFAULT_PARAMETERS,
   epoch,
+  quorums,
+  replicaId,
+  seqNum,
+  view,
+  type Digest,
   type Memory,
   type NewView,
   type PreparedCertificate,
   type PrePrepare,
-  quorums,
-  DEFAULT_PARAMETERS,
-  replicaId,
-  seqNum,
   type Signed,
-  view,
   type ViewChange,
 } from "@narses/core";
-import { claimsOf, compactContents } from "@narses/core/internal";
 import { hashText } from "../src/base/hash.ts";
 import { Coverage } from "../src/coverage/coverage.ts";
 import { Disk } from "../src/engine/disk.ts";

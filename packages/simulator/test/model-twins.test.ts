@@ -3,7 +3,6 @@
  * real engine passes that script, and the oracle stops the twin with the name of the broken guard.
  */
 import * as core from "@narses/core";
-import * as internal from "@narses/core/internal";
 import { describe, expect, test } from "vitest";
 import { mutatedSources } from "../../../test/mutation/load-mutated.ts";
 import { Stage } from "../src/engine/stage.ts";
@@ -13,7 +12,7 @@ import { all } from "../src/model/spec.ts";
 import { noCommit, Scene } from "./model-scene.ts";
 
 function stageWith(edits: readonly Edit[]): typeof Stage {
-  const load = mutatedSources(edits, { "@narses/core": core, "@narses/core/internal": internal });
+  const load = mutatedSources(edits, { "@narses/core": core });
   return load("simulator/src/engine/stage.ts")["Stage"] as typeof Stage;
 }
 

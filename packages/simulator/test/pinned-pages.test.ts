@@ -2,11 +2,11 @@
 import {
   defineStateMachine,
   defineTable,
+  defineTableWithoutPinning,
   type AppRejection,
   type OrderedReader,
   type OrderedStore,
 } from "@narses/core";
-import { defineTableWithoutPinning } from "@narses/core/internal";
 import { expect, test } from "vitest";
 import { Random } from "../src/base/random.ts";
 import { createTestBench } from "../src/testing.ts";

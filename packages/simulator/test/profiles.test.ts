@@ -1,6 +1,5 @@
 /** With a profile, the bench and the simulator follow the rules of the cluster that `init` creates. */
-import { defineStateMachine } from "@narses/core";
-import { switchesOf } from "@narses/core/internal";
+import { defineStateMachine, switchesOf } from "@narses/core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Random } from "../src/base/random.ts";
 import { policyId } from "../src/coverage/catalogue.ts";

@@ -2,7 +2,14 @@
  * @narses/storage: a replica's vote log (write-ahead log), authenticated state and blocks, and the lock on their
  * directory. Each store has an on-disk and an in-memory implementation.
  */
-export { lockDataDirectory, voteLogName, type DataDirectory, type Identity } from "./data-directory.ts";
+export {
+  lockDataDirectory,
+  peekAtDataDirectory,
+  raiseDataFormat,
+  voteLogName,
+  type DataDirectory,
+  type Identity,
+} from "./data-directory.ts";
 export { makeSyncedDirectory, replaceFile, writeSynced } from "./files/durable.ts";
 export type { File, FileSystem } from "./files/file-system.ts";
 export { MemoryFileSystem, type DiskOperation, type MemoryFileSystemOptions } from "./files/memory-file-system.ts";
@@ -29,7 +36,7 @@ export {
   type MemoryState,
 } from "./state/state-store.ts";
 export type { StateOptions } from "./state/options.ts";
-export { openStateStore, type StateStoreOptions } from "./state/level-state-store.ts";
+export { openStateCopy, openStateStore, type StateStoreOptions } from "./state/level-state-store.ts";
 export { CHECKPOINTS_IN_FLIGHT_MAX, CHECKPOINTS_KEPT, type StateCheckpoint } from "./state/checkpoint.ts";
 export {
   BUCKET_BITS_DEFAULT,
@@ -59,3 +66,8 @@ export { scrubFiles } from "./level/guard.ts";
 export { salvageFiles } from "./level/salvage.ts";
 export { scrubBlocks, scrubPages } from "./scrub.ts";
 export { stageAllPages } from "./state/level-backend.ts";
+export { snapshotInMemory, type StateInMemory } from "./snapshot/in-memory.ts";
+export { damageOf, isDamage } from "./errors.ts";
+export { openAfterCrash } from "./level/copy.ts";
+export { openRecords, type RecordStore } from "./records/record-store.ts";
+export { freeBytesOf } from "./files/free-bytes.ts";

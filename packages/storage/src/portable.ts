@@ -20,3 +20,11 @@ export type { BackendSnapshot, PageBackend, StateBackend, StateWrite } from "./s
 export { MemoryBackend } from "./state/memory-backend.ts";
 export { memoryBlockStore, type MemoryBlockStore } from "./blocks/memory-block-store.ts";
 export { createSuperblock, readSuperblock, superblockExists, updateSuperblock, type Superblock } from "./superblock.ts";
+export { keyThatDiffers } from "./split/difference.ts";
+export { bucketOfId, compareIds, type PageId } from "./split/names.ts";
+export { idOf, PageOrder, pagesOf, placeOfId, readPage } from "./split/page-order.ts";
+export { referencesIn } from "./split/references.ts";
+export { replacingValue } from "./split/replace-value.ts";
+export { SuperblockFile } from "./superblock-file.ts";
+export { openPageLog } from "./page-log/page-log.ts";
+export { snapshotInMemory } from "./snapshot/in-memory.ts";

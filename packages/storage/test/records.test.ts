@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { eventually } from "../../../test/support/wait.ts";
-import { openRecords, type RecordStore } from "../src/internal.ts";
+import { openRecords, type RecordStore } from "../src/index.ts";
 import { COPY_REBUILDS_PER_DAY_MAX } from "../src/level/copy.ts";
 import { openLevel } from "../src/level/open.ts";
 import { copyOfFiles, expectCode, hasher, hex, temporaryDirectory, utf8 } from "./helpers.ts";

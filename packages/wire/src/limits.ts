@@ -11,10 +11,10 @@ import {
   STATE_BITS_MAX,
   STATE_CHUNK_BYTES_MAX,
   STATUS_SLOTS_MAX,
+  SUBPAGE_LEVELS_MAX,
   votesPerFrameMax,
   type Parameters,
 } from "@narses/core";
-import { SUBPAGE_LEVELS_MAX } from "@narses/core/internal";
 
 export const DIGEST_BYTES = 32;
 export const PUBLIC_KEY_BYTES = 32;

@@ -1,12 +1,12 @@
 /** What an import asks about the rows of its file before it pays, and what it finds. */
-import type { Refusal } from "narses/cli";
+import type { CommandRefusal } from "narses/cli";
 import type { Payment } from "../csv/formats.ts";
 import type { EqualOrder } from "../state-machine/equal-orders.ts";
 import type { AccountAnswer } from "../state-machine/questions.ts";
 import type { ImportPlan } from "./plan.ts";
 import type { PaidBefore } from "./recognition/journal.ts";
 
-export interface RefusedPayment extends Pick<Refusal, "code" | "message"> {
+export interface RefusedPayment extends Pick<CommandRefusal, "code" | "message"> {
   readonly payment: Payment;
 }
 

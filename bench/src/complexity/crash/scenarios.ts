@@ -7,13 +7,13 @@ import {
   newCount,
   RAFT,
   raftCase,
+  type Checks,
   type CrashCase,
   type CrashCluster,
   type CrashCost,
   type LogCluster,
 } from "@narses/complexity";
 import { replicaId } from "@narses/core";
-import type { Checks } from "@narses/complexity/internal";
 import { PAYLOAD_BYTES, shape } from "../scenarios.ts";
 import { BasicPaxosCluster } from "./basic-paxos.ts";
 

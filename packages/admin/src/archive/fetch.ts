@@ -3,11 +3,9 @@
  * root, which a Byzantine replica could forge. Blocks are therefore fetched from any replica, and are committed to
  * the archive only when they lead to a hash on which a weak quorum (f + 1) agrees.
  */
-import { systemTimers, type Client, type Epochs } from "@narses/client";
-import { SourceRace } from "@narses/client/internal";
-import { NarsesError, type Digest } from "@narses/core";
+import { SourceRace, systemTimers, type Client, type Epochs } from "@narses/client";
+import { AdminError, NarsesError, type Digest } from "@narses/core";
 import { fetchAgreedBlock, fetchBlocks, fetchHead } from "@narses/mirror";
-import { AdminError } from "@narses/core/internal";
 import { replicaState } from "../cluster/replica-report.ts";
 import type { ArchiveWriter } from "./files.ts";
 import { quickestBlocks } from "./quickest-blocks.ts";

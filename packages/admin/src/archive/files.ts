@@ -10,11 +10,10 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, wr
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { checkBlockBytes, Epochs, type VerifiedBlock } from "@narses/client";
-import { NarsesError, type ClusterConfig } from "@narses/core";
+import { AdminError, NarsesError, type ClusterConfig } from "@narses/core";
 import { followFile, loadCluster, type BlockArchive } from "@narses/host";
 import { nodeFileSystem } from "@narses/storage";
 import { CALL_RESULT_BYTES_MAX } from "@narses/wire";
-import { AdminError } from "@narses/core/internal";
 
 const MAGIC = "NARSES ARCHIVE\n";
 const FORMAT = 1;

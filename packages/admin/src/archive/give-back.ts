@@ -3,8 +3,7 @@
  * member asks for what it lacks, and checks it against its own chain, so the source needs no trust.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { toHex, type SigningKey } from "@narses/core";
-import { AdminError } from "@narses/core/internal";
+import { AdminError, toHex, type SigningKey } from "@narses/core";
 import type { Epochs } from "@narses/client";
 import {
   blocksText,

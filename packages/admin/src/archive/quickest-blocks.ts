@@ -1,8 +1,7 @@
 /** Fetches encoded blocks in short runs, each from the replica that delivers it first. The caller must verify them. */
 import { setMaxListeners } from "node:events";
 import { setImmediate as yieldToEventLoop } from "node:timers/promises";
-import type { Client } from "@narses/client";
-import type { SourceRace } from "@narses/client/internal";
+import type { Client, SourceRace } from "@narses/client";
 import { fetchBlocks } from "@narses/mirror";
 
 /** A run has as many blocks as fit `RUN_BYTES`, going by the run before it. */

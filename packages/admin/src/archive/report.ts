@@ -1,8 +1,7 @@
 /** Reports an archive's last block to the replicas, so that those which wait for this archive may prune. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { Client } from "@narses/client";
-import { ARCHIVED_CALL, archiveSigningInput } from "@narses/client/internal";
+import { ARCHIVED_CALL, archiveSigningInput, type Client } from "@narses/client";
 import type { Digest, SigningKey } from "@narses/core";
 import { createKeyFile, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 

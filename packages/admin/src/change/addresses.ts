@@ -1,7 +1,6 @@
 /** Checks the addresses of a plan before anybody signs it. Replicas look at them only when they dial. */
-import type { ClusterConfig } from "@narses/core";
+import { AdminError, type ClusterConfig } from "@narses/core";
 import { checkAddresses } from "@narses/network";
-import { AdminError } from "@narses/core/internal";
 import { visible } from "../text.ts";
 
 /** @throws NarsesError CONFIG_INVALID, naming an address at which no replica can be reached. */

@@ -1,8 +1,7 @@
 /** Checks a fully signed plan, submits its steps, and waits for each new epoch and for the history. */
 import { setTimeout as delay } from "node:timers/promises";
 import { configDigestOf, type AppClient, type Submitted } from "@narses/client";
-import { toHex, type ErrorCode, type NarsesError } from "@narses/core";
-import { AdminError } from "@narses/core/internal";
+import { AdminError, toHex, type ErrorCode, type NarsesError } from "@narses/core";
 import { bringsReplica, noticesOf, noticeLines } from "../cluster/notices.ts";
 import { refuseMissingFeatures, refuseOldPrograms } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";

@@ -3,10 +3,9 @@
  * no replica holds a complete plan before its preflight check. Every step can be repeated.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { toHex, type ClusterConfig } from "@narses/core";
-import { AdminError } from "@narses/core/internal";
+import { AdminError, toHex, type ClusterConfig } from "@narses/core";
 import { Epochs, followByAsking, type AppClient } from "@narses/client";
-import { fateOf } from "@narses/host/internal";
+import { fateOf } from "@narses/host";
 import { createClientTransport } from "@narses/network";
 import { taskOf, type AdminOptions, type ChangeOptions } from "../options.ts";
 import { applyPlan } from "./apply.ts";

@@ -2,17 +2,18 @@
  * Sends the calls `ready` and `status` to the replicas of any configuration, including joining and leaving replicas,
  * which ordinary clients do not reach.
  */
-import { withSignature, type AnySigningKey } from "@narses/client/internal";
-import { setTimeout as delay } from "node:timers/promises";
-import { replicaId, type ClusterConfig, type ReplicaId } from "@narses/core";
 import {
   ACCESS_DENIED,
   AUTHENTICATE_CALL,
   challengeOf,
   proveAccess,
+  withSignature,
+  type AnySigningKey,
   type ClusterChange,
   type Epochs,
 } from "@narses/client";
+import { setTimeout as delay } from "node:timers/promises";
+import { replicaId, type ClusterConfig, type ReplicaId } from "@narses/core";
 import { createClientTransport, type Tunnels } from "@narses/network";
 import type { Readiness } from "@narses/host";
 import { decodePayload, encodePayload } from "@narses/wire";

@@ -1,6 +1,6 @@
 /** How long a plan stays valid. */
 import { termsOf } from "@narses/client";
-import { AdminError } from "@narses/core/internal";
+import { AdminError } from "@narses/core";
 import { nameOf, type PlanStep } from "./plan-file.ts";
 
 export function expiryText({ change }: PlanStep): string {

@@ -1,7 +1,7 @@
 /** Tells a plan that has been applied from one that has lost against another. */
 import type { Epochs } from "@narses/client";
-import { AdminError } from "@narses/core/internal";
-import { fateOf } from "@narses/host/internal";
+import { AdminError } from "@narses/core";
+import { fateOf } from "@narses/host";
 import { nameOf, type Plan } from "./plan-file.ts";
 import { changeLines } from "./plan-text.ts";
 

@@ -2,10 +2,8 @@
  * Follows the history through a plan that changes the members. Leaving replicas hand their blocks over by themselves,
  * after their removal. No step therefore waits for anything that only a leaving replica claims.
  */
-import type { AppClient } from "@narses/client";
-import { ConnectedClient } from "@narses/client/internal";
-import type { ClusterConfig } from "@narses/core";
-import { AdminError } from "@narses/core/internal";
+import { ConnectedClient, type AppClient } from "@narses/client";
+import { AdminError, type ClusterConfig } from "@narses/core";
 import {
   blocksText,
   KEEPS_NOTHING,

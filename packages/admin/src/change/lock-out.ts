@@ -2,9 +2,8 @@
  * Refuses valid reconfigurations after which no further one could be ordered. The replicas do not check this, because
  * their refusals are agreed results, and the rules must stay the same for existing blocks.
  */
-import { TICK_MS, traitsOf, type ClusterConfig } from "@narses/core";
+import { AdminError, TICK_MS, traitsOf, type ClusterConfig } from "@narses/core";
 import { changeTo } from "@narses/client";
-import { AdminError } from "@narses/core/internal";
 
 /**
  * The smallest timeout and clock tolerance that a plan may set. A slow disk or a stalled process must not make every

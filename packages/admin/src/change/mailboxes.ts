@@ -1,21 +1,19 @@
 /** Asks the mailboxes of all replicas, and keeps only what can be verified or what more than f of them say. */
 import { setTimeout as delay } from "node:timers/promises";
-import { toHex } from "@narses/core";
-import { AdminError } from "@narses/core/internal";
-import type { Epochs } from "@narses/client";
-import { withSignature, type AnySigningKey } from "@narses/client/internal";
-import { trialOf } from "@narses/host";
+import { AdminError, toHex } from "@narses/core";
+import { withSignature, type AnySigningKey, type Epochs } from "@narses/client";
 import {
   mailboxAnswer,
   PLAN_BYTES_MAX,
   planIdOf,
   plansSigningInput,
   readSteps,
+  trialOf,
   withSignatures,
   type MailboxAnswer,
   type PostedStep,
   type ReadStep,
-} from "@narses/host/internal";
+} from "@narses/host";
 import { encodePayload } from "@narses/wire";
 import { isTooOld, openCaller, type Called } from "../cluster/caller.ts";
 import type { Task } from "../options.ts";

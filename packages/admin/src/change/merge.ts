@@ -1,7 +1,6 @@
 /** Merges the copies of one plan that its approvers have signed in parallel. */
 import { signersOf, type ClusterChange } from "@narses/client";
-import type { Digest } from "@narses/core";
-import { AdminError } from "@narses/core/internal";
+import { AdminError, type Digest } from "@narses/core";
 import { readPlan, type PlanStep, type Plan } from "./plan-file.ts";
 
 /** Keeps one valid signature for each key, so that a bad copy cannot displace a good signature. */

@@ -1,6 +1,6 @@
 /** Finds the features that every replica's program needs before a plan may be ordered. */
 import { termsOf } from "@narses/client";
-import { isSwitchedOn, SWITCHES, type Switch } from "@narses/core/internal";
+import { isSwitchedOn, SWITCHES, type Switch } from "@narses/core";
 import type { NeededFeature } from "../cluster/old-programs.ts";
 import type { PlanStep } from "./plan-file.ts";
 

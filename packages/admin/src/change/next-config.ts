@@ -1,18 +1,20 @@
 /** Builds the complete next configuration from a goal. */
 import {
+  approvalOf,
   DEFAULT_PARAMETERS,
   epoch,
   faultsTolerated,
+  invalidOption,
   oldestVersionOf,
   replicaId,
-  withParameters,
   traitsOf,
+  withParameters,
   type Application,
+  type Approval,
   type ClusterConfig,
   type ReplicaInfo,
 } from "@narses/core";
 import { clientKeysOf, type MemberFile } from "@narses/host";
-import { approvalOf, invalidOption, type Approval } from "@narses/core/internal";
 import { requireReplicas } from "./quorum-check.ts";
 
 /** What a reconfiguration changes. Everything else stays as it is. */

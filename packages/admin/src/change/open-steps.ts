@@ -7,9 +7,8 @@ import {
   type Epochs,
   type JudgedChange,
 } from "@narses/client";
-import type { ClusterConfig } from "@narses/core";
+import { AdminError, type ClusterConfig } from "@narses/core";
 import { parseCluster } from "@narses/host";
-import { AdminError } from "@narses/core/internal";
 import { refuseBadAddresses } from "./addresses.ts";
 import { refuseLockOut } from "./lock-out.ts";
 import { nameOf, type Plan, type PlanStep } from "./plan-file.ts";

@@ -1,6 +1,5 @@
 /** Checks that an approver's own replica has the rules file that a plan names. No code travels with a plan. */
-import { toHex } from "@narses/core";
-import { AdminError } from "@narses/core/internal";
+import { AdminError, toHex } from "@narses/core";
 import { openAsker } from "./ask-ready.ts";
 import type { Asking } from "./mailboxes.ts";
 import type { OpenStep } from "./open-steps.ts";

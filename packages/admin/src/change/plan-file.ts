@@ -2,12 +2,10 @@
  * Reads and writes a plan file, which holds the steps of a reconfiguration and the signatures collected so far. The
  * file travels between the signers, and may be reformatted on the way.
  */
-import { fromHex, REPLICAS_MAX, toHex, type ClusterConfig, type Digest } from "@narses/core";
-import { changeTo, termsOf, withExpiry, withPredecessor, type ClusterChange } from "@narses/client";
-import { expiryNoteOf } from "@narses/client/internal";
+import { AdminError, fromHex, REPLICAS_MAX, toHex, type ClusterConfig, type Digest } from "@narses/core";
+import { changeTo, expiryNoteOf, termsOf, withExpiry, withPredecessor, type ClusterChange } from "@narses/client";
 import { writeSynced } from "@narses/storage";
 import { parseCluster, trialOf } from "@narses/host";
-import { AdminError } from "@narses/core/internal";
 import * as z from "zod";
 import { readJsonFile } from "../json-file.ts";
 

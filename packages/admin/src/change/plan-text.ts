@@ -1,8 +1,14 @@
 /** Describes a reconfiguration for its signers. */
-import { PARAMETER_DEFAULTS, quorums, type ClusterConfig, type Parameters, type ReplicaInfo } from "@narses/core";
-import { clientsChoiceOf } from "@narses/core/internal";
+import {
+  clientsChoiceOf,
+  PARAMETER_DEFAULTS,
+  quorums,
+  type ClusterConfig,
+  type Parameters,
+  type ReplicaInfo,
+} from "@narses/core";
 import { approversOf, signersOf } from "@narses/client";
-import { keysThatCount } from "@narses/host/internal";
+import { keysThatCount } from "@narses/host";
 import { visible } from "../text.ts";
 import { statedWarnings } from "../upgrade/warnings.ts";
 import { expiryText } from "./expiry.ts";

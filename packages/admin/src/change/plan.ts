@@ -1,9 +1,7 @@
 /** Plans the steps that lead to a goal. */
-import { configDigestOf, withExpiry, withPredecessor, type AppClient, type Epochs } from "@narses/client";
-import { configTextOf } from "@narses/client/internal";
-import type { ClusterConfig, Notice } from "@narses/core";
+import { configDigestOf, configTextOf, withExpiry, withPredecessor, type AppClient, type Epochs } from "@narses/client";
+import { clientsChoiceOf, invalidOption, type ClusterConfig, type Notice } from "@narses/core";
 import { parseCluster, trialOf } from "@narses/host";
-import { clientsChoiceOf, invalidOption } from "@narses/core/internal";
 import { bringsReplica, noticesOf } from "../cluster/notices.ts";
 import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";

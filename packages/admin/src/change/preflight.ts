@@ -4,11 +4,9 @@
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import type { AppClient } from "@narses/client";
+import { ConnectedClient, readerKeyOf, type AppClient } from "@narses/client";
 import { untried, type Rehearsal } from "@narses/host";
-import { ConnectedClient, readerKeyOf } from "@narses/client/internal";
-import { toHex } from "@narses/core";
-import { AdminError } from "@narses/core/internal";
+import { AdminError, toHex } from "@narses/core";
 import * as z from "zod";
 import { plural, seconds } from "../text.ts";
 import { openAsker, displayText, type Asker, type ReadyAnswer } from "./ask-ready.ts";

@@ -2,8 +2,7 @@
  * Checks that the replicas that stay form a quorum of the next epoch. A joining replica does not count, because it
  * votes only after it has fetched the state from them.
  */
-import { quorums, type ClusterConfig } from "@narses/core";
-import { AdminError, invalidOption } from "@narses/core/internal";
+import { AdminError, invalidOption, quorums, type ClusterConfig } from "@narses/core";
 import type { ReplicaReport } from "../cluster/replica-report.ts";
 
 export interface QuorumCheck {

@@ -1,6 +1,5 @@
 /** Checks that the replicas have the disk space that a step needs. These functions are pure. */
-import type { ClusterConfig } from "@narses/core";
-import { AdminError, isSwitchedOn } from "@narses/core/internal";
+import { AdminError, isSwitchedOn, type ClusterConfig } from "@narses/core";
 import type { ReplicaReport } from "../cluster/replica-report.ts";
 import type { QuorumCheck } from "./quorum-check.ts";
 

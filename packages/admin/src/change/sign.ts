@@ -1,8 +1,6 @@
 /** Reviews and signs a plan. No replica is asked, so an administrator can sign offline. */
-import { Epochs, signChange, termsOf, type AsyncSigningKey } from "@narses/client";
-import { toHex, type ClusterConfig, type SigningKey } from "@narses/core";
-import { AdminError, invalidOption } from "@narses/core/internal";
-import { configTextOf } from "@narses/client/internal";
+import { configTextOf, Epochs, signChange, termsOf, type AsyncSigningKey } from "@narses/client";
+import { AdminError, invalidOption, toHex, type ClusterConfig, type SigningKey } from "@narses/core";
 import { trialOf } from "@narses/host";
 import { loadKey } from "../keys.ts";
 import { refuseExpired } from "./expiry.ts";

@@ -1,6 +1,5 @@
 /** Checks which replicas' programs support a new version of the state machine. */
-import { quorums, type ClusterConfig } from "@narses/core";
-import { AdminError, rulesFileName } from "@narses/core/internal";
+import { AdminError, quorums, rulesFileName, type ClusterConfig } from "@narses/core";
 import type { ReplicaReport } from "../cluster/replica-report.ts";
 
 /** Describes what a replica has in the place of the approved file. */

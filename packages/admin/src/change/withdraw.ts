@@ -1,7 +1,6 @@
 /** A signer takes its signature back, and the cluster records that. */
 import { approversOf, signChange, withdrawalOf, type AppClient } from "@narses/client";
-import { toHex } from "@narses/core";
-import { AdminError } from "@narses/core/internal";
+import { AdminError, toHex } from "@narses/core";
 import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";
 import { taskOf, type ChangeOptions } from "../options.ts";

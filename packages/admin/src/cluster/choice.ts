@@ -1,6 +1,6 @@
 /** Chooses a replica for a request that any replica can answer. */
 import type { Client } from "@narses/client";
-import { AdminError } from "@narses/core/internal";
+import { AdminError } from "@narses/core";
 
 interface Choice {
   readonly wanted: number | undefined;

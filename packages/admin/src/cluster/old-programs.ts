@@ -1,5 +1,5 @@
 /** Refuses to order an operation while a replica runs a program that would not understand it. */
-import { AdminError } from "@narses/core/internal";
+import { AdminError } from "@narses/core";
 import type { ReplicaReport } from "./replica-report.ts";
 
 /**

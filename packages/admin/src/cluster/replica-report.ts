@@ -1,8 +1,7 @@
 /** Collects the replicas' status reports. They are not certified, so they are only displayed and compared. */
-import type { AppClient, Client } from "@narses/client";
+import { ConnectedClient, type AppClient, type Client } from "@narses/client";
 import { NarsesError, REPLICAS_MAX, type Notice } from "@narses/core";
 import type { NetworkClientTransport } from "@narses/network";
-import { ConnectedClient } from "@narses/client/internal";
 import { blocksSchema, heldIn, holdingsSchema, type Holdings } from "@narses/runtime";
 import { untilConnected } from "./choice.ts";
 import * as z from "zod";

@@ -1,20 +1,18 @@
 /** Saves a snapshot from a running cluster or a stopped replica. */
 import {
+  acceptSnapshotHead,
   Epochs,
   EPOCHS_CALL,
+  isFullPage,
   linksOf,
+  openSnapshot,
+  requestCheckpoint,
   systemTimers,
   type AppClient,
   type Client,
+  type OpenSnapshot,
   type VerifiedSnapshotHead,
 } from "@narses/client";
-import {
-  acceptSnapshotHead,
-  isFullPage,
-  openSnapshot,
-  requestCheckpoint,
-  type OpenSnapshot,
-} from "@narses/client/internal";
 import { NarsesError, type ClusterConfig } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
@@ -25,7 +23,7 @@ import {
   type StateSource,
 } from "@narses/host";
 import { treeOf, writeSynced } from "@narses/storage";
-import { PageOrder } from "@narses/storage/portable/internal";
+import { PageOrder } from "@narses/storage/portable";
 import { replicaToAsk, untilConnected } from "../cluster/choice.ts";
 import { taskOf, type AdminOptions, type Task } from "../options.ts";
 

@@ -3,8 +3,18 @@
  * report can influence what an upgrade adopts.
  */
 import type { Epochs } from "@narses/client";
-import { defaultParameters, PARAMETER_DEFAULTS, quorums, type ClusterConfig, type Parameters } from "@narses/core";
-import { isSwitchedOn, SWITCHES, switchesOf, WINDOW, type Switch } from "@narses/core/internal";
+import {
+  defaultParameters,
+  isSwitchedOn,
+  PARAMETER_DEFAULTS,
+  quorums,
+  SWITCHES,
+  switchesOf,
+  WINDOW,
+  type ClusterConfig,
+  type Parameters,
+  type Switch,
+} from "@narses/core";
 
 /** What `init` of an application writes on top of the current profile. */
 export interface ApplicationProfile {

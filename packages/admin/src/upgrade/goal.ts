@@ -1,5 +1,5 @@
 /** Turns the option `upgrade` into the values that a plan sets. */
-import { invalidOption, WINDOW } from "@narses/core/internal";
+import { invalidOption, WINDOW } from "@narses/core";
 import type { Goal } from "../change/next-config.ts";
 import { refuseUnknown } from "../options.ts";
 import { differencesOf, type Difference, type History } from "./differences.ts";

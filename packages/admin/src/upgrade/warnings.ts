@@ -2,15 +2,15 @@
  * Names what stops working when a step turns on switches or new rules. A plan file holds no warnings. Each signer's
  * program derives them, so the planner cannot leave one out.
  */
-import type { ClusterConfig } from "@narses/core";
 import {
   isAfter,
   isSwitchedOn,
   PAGE_SPLIT_BYTES_MAX,
   releaseNeededBy,
   SWITCHES,
+  type ClusterConfig,
   type SwitchName,
-} from "@narses/core/internal";
+} from "@narses/core";
 import { shortagesOf } from "../change/room-check.ts";
 import { noticesOf } from "../cluster/notices.ts";
 import type { ReplicaReport } from "../cluster/replica-report.ts";

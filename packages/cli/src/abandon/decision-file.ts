@@ -1,10 +1,9 @@
 /** Reads and writes the file that carries a decision to abandon an operation from signer to signer. */
-import type { ClusterChange } from "@narses/client";
-import { parseAbandonment, type Abandonment, type AbandonRequest } from "@narses/client/internal";
+import { parseAbandonment, type Abandonment, type AbandonRequest, type ClusterChange } from "@narses/client";
 import { fromHex, toHex, type Digest } from "@narses/core";
 import { writeSynced } from "@narses/storage";
 import * as z from "zod";
-import { readJsonFile, signatureList } from "@narses/admin/internal";
+import { readJsonFile, signatureList } from "@narses/admin";
 import { CommandError, EXIT } from "../failure.ts";
 
 const schema = z.strictObject({

@@ -1,19 +1,24 @@
 /** Implements `cluster abandon`, with which the approvers make an operation that does not end count as failed. */
-import { approversOf, Epochs, signChange, type AppClient, type ClusterChange, type Membership } from "@narses/client";
 import {
   abandonmentOf,
   approvalsFor,
+  approversOf,
   deliverAbandonment,
+  Epochs,
   holdersOf,
   obstacleTo,
   overrideOf,
   parseAbandonment,
   placeText,
+  signChange,
   stuckAt,
   type Abandonment,
   type AbandonRequest,
   type AbandonSurvey,
-} from "@narses/client/internal";
+  type AppClient,
+  type ClusterChange,
+  type Membership,
+} from "@narses/client";
 import { toHex, type SigningKey } from "@narses/core";
 import { clusterOf, type WithdrawFlags } from "../change/withdraw.ts";
 import { EVERY_REPLICA, withConnection, type Connection } from "../connection.ts";

@@ -8,10 +8,10 @@ import {
   type AbandonSurvey,
   type AskReplicas,
   type OperationPlace,
-} from "@narses/client/internal";
+} from "@narses/client";
 import type { Quorums } from "@narses/core";
 import * as z from "zod";
-import { untilConnected } from "@narses/admin/internal";
+import { untilConnected } from "@narses/admin";
 import type { Connection } from "../connection.ts";
 import { CommandError, EXIT } from "../failure.ts";
 

@@ -16,7 +16,7 @@ import {
   replicaToAsk,
   reportArchived,
   saveEpochs,
-} from "@narses/admin/internal";
+} from "@narses/admin";
 import { withConnection } from "../connection.ts";
 import { CommandError, EXIT, failureOf, usage } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";

@@ -1,5 +1,5 @@
 /** Says in a report of `bench complexity` whether each scenario took place, and what the counts leave out. */
-import { isEngine, nameOf, type Case } from "@narses/complexity/internal";
+import { isEngine, nameOf, type Case } from "@narses/complexity";
 import { plural } from "../table.ts";
 
 interface Row extends Omit<Case, "protocol"> {

@@ -1,20 +1,20 @@
 /** Builds the tables, plots and CSV records of `bench complexity`. */
-import { COSTS } from "@narses/complexity";
 import {
   againstSize,
   Checks,
   costChecks,
   costPlots,
   costRecordOf,
+  COSTS,
   costTable,
+  isEngine,
   labelOf,
   nameOf,
-  isEngine,
   type CountedCase,
   type CsvRecord,
   type Metric,
   type Table,
-} from "@narses/complexity/internal";
+} from "@narses/complexity";
 import { EXIT } from "../failure.ts";
 import { leavesOutOf, scenarioNotes } from "./complexity-notes.ts";
 import type { RealCount } from "./real.ts";

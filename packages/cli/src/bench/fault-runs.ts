@@ -1,5 +1,5 @@
 /** Runs the experiments of `bench faults`, and keeps the rates of those with which many faults are compared. */
-import { FAULTS, measureService, type Experiment, type Service } from "@narses/simulator/internal";
+import { FAULTS, measureService, type Experiment, type Service } from "@narses/simulator";
 
 /** A run that has to be repeated for a longer comparison grows to a multiple of this, to serve further ones too. */
 const STEP_SECONDS = 15;

@@ -1,7 +1,6 @@
 /** Builds the tables, plots and CSV records of `bench faults`. */
-import type { Protocol } from "@narses/complexity";
-import { figure, nameOf, type CsvRecord, type Plot, type Table } from "@narses/complexity/internal";
-import { FAULTS, PRICES, type Effect, type FaultName, type Service } from "@narses/simulator/internal";
+import { figure, nameOf, type CsvRecord, type Plot, type Protocol, type Table } from "@narses/complexity";
+import { FAULTS, PRICES, type Effect, type FaultName, type Service } from "@narses/simulator";
 import { EXIT } from "../failure.ts";
 import type { Findings } from "./runner.ts";
 

@@ -1,6 +1,15 @@
 /** Builds the tables, plots and CSV records of `bench throughput` and `bench latency`. */
-import { PROTOCOLS, sum, type Protocol } from "@narses/complexity";
-import { againstSize, median, nameOf, type Metric, type Plot, type Table } from "@narses/complexity/internal";
+import {
+  againstSize,
+  median,
+  nameOf,
+  PROTOCOLS,
+  sum,
+  type Metric,
+  type Plot,
+  type Protocol,
+  type Table,
+} from "@narses/complexity";
 import { EXIT } from "../failure.ts";
 import { count, plural } from "../table.ts";
 import type { Measurement, Round } from "./measure.ts";

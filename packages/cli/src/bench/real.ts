@@ -1,20 +1,21 @@
 /** Plays a scenario on real processes, with their disks, signatures and sockets, and counts what they send. */
 import type { Client } from "@narses/client";
-import { bundleBytes, sum } from "@narses/complexity";
 import {
   batchOf,
+  bundleBytes,
   busiestBytesOf,
   merged,
   parametersOf,
   requireTookPlace,
   stepsOf,
+  sum,
   volumeOf,
   type Case,
   type Snapshot,
   type Step,
   type Traffic,
   type Volume,
-} from "@narses/complexity/internal";
+} from "@narses/complexity";
 import { PATIENCE_MS, primaryOf, withProcesses, type Processes } from "./processes.ts";
 import type { Sample } from "./replica-process.ts";
 import type { TapOrder, TapSample } from "./tap.ts";

@@ -16,7 +16,7 @@ import {
   type CsvRecord,
   type Outcome,
   type Table,
-} from "@narses/complexity/internal";
+} from "@narses/complexity";
 import type { CommandContext } from "../context.ts";
 import { failureOf, usage, type Exit } from "../failure.ts";
 import { toJson } from "../output.ts";

@@ -1,7 +1,6 @@
 /** The options with which every benchmark chooses its engines and cluster sizes. */
 import { InvalidArgumentError, Option } from "commander";
-import { PROTOCOLS, type Protocol } from "@narses/complexity";
-import { isEngine, replicasFor } from "@narses/complexity/internal";
+import { isEngine, PROTOCOLS, replicasFor, type Protocol } from "@narses/complexity";
 import { REPLICAS_MAX } from "@narses/core";
 import { integerOption } from "../options.ts";
 import { isSketchName, SKETCH_NAMES } from "./sketch/shipped.ts";

@@ -6,7 +6,7 @@ import { subscribe } from "node:diagnostics_channel";
 import type { Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import { Epochs } from "@narses/client";
-import { addTo, typeOf, type Traffic } from "@narses/complexity/internal";
+import { addTo, typeOf, type Traffic } from "@narses/complexity";
 import type { ClusterConfig } from "@narses/core";
 import { codecOf, engineOf, type Codec, type EngineFactory, type Input } from "@narses/runtime";
 import { TAG } from "@narses/wire";

@@ -1,7 +1,7 @@
 /** Finds a running replica whose chain verifies, and has the other replicas confirm the end of that chain. */
 import { NarsesError } from "@narses/core";
 import { fetchAgreedBlock, fetchBlock, type ChainReport } from "@narses/mirror";
-import { replicaToAsk } from "@narses/admin/internal";
+import { replicaToAsk } from "@narses/admin";
 import type { Connection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import { failureOf } from "../failure.ts";

@@ -5,13 +5,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setImmediate as yieldToEventLoop } from "node:timers/promises";
-import type { Client, Epochs } from "@narses/client";
-import { acceptState } from "@narses/client/internal";
+import { acceptState, type Client, type Epochs } from "@narses/client";
 import { NarsesError, NULL_DIGEST, seqNum, type ClusterConfig, type Digest } from "@narses/core";
 import { openBlockStore } from "@narses/storage";
 import type { BlockArchive } from "@narses/host";
 import { codecOf, fetchBlock, fetchBlocks, fetchHead } from "@narses/mirror";
-import { replicaState } from "@narses/admin/internal";
+import { replicaState } from "@narses/admin";
 import { CommandError, EXIT } from "../failure.ts";
 
 /** A block that replicas have signed. Its hash also covers all earlier blocks. */

@@ -1,10 +1,9 @@
 /** `cluster apply` checks a fully signed plan, submits its steps, and waits for each new epoch. */
 import { dirname } from "node:path";
 import { toHex, type ClusterConfig, type SigningKey } from "@narses/core";
-import { Epochs, type AppClient } from "@narses/client";
-import { withReaderKey } from "@narses/client/internal";
-import { writeClusterFile } from "@narses/host/internal";
-import { applyPlan, isResumable, readMerged, type Plan } from "@narses/admin/internal";
+import { Epochs, withReaderKey, type AppClient } from "@narses/client";
+import { writeClusterFile } from "@narses/host";
+import { applyPlan, isResumable, readMerged, type Plan } from "@narses/admin";
 import { peekAtHome, publicKeyIn, readCluster } from "../locations.ts";
 import { replicaKeyIn } from "../read-access.ts";
 import { clusterPath, type ClientFlags } from "../options.ts";

@@ -12,8 +12,8 @@ import {
   taskOf,
   type Approved,
   type Standing,
-} from "@narses/admin/internal";
-import { fateOf } from "@narses/host/internal";
+} from "@narses/admin";
+import { fateOf } from "@narses/host";
 import { adminOptions } from "../administration.ts";
 import { openWithKey, type Connection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";

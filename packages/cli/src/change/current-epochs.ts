@@ -14,12 +14,12 @@ interface Asked {
 /** Follows the links until a quorum confirms an epoch, or until the time is up. */
 async function askReplicas(flags: ClientFlags, signal: AbortSignal, known?: Epochs): Promise<Asked> {
   const epochs = known ?? new Epochs(await readCluster(flags));
-  const [{ createClientTransport }, { within }] = await Promise.all([
+  const [{ createClientTransport }, { untilLate }] = await Promise.all([
     import("@narses/network"),
     import("@narses/host"),
   ]);
   const clientEpoch = epochs.first.cluster.epoch;
-  const confirming = await within(flags.timeout * 1_000, signal, async (late) => {
+  const confirming = await untilLate(flags.timeout * 1_000, signal, async (late) => {
     for (;;) {
       const { cluster, clusterId } = epochs.current;
       const transport = createClientTransport({ cluster, clusterId, clientEpoch });

@@ -1,6 +1,6 @@
 /** Reads an argument that names a plan by its file, or by its ID in the replicas' mailboxes. */
 import { existsSync } from "node:fs";
-import { readPlan, type Plan } from "@narses/admin/internal";
+import { readPlan, type Plan } from "@narses/admin";
 import { usage } from "../failure.ts";
 
 /** An ID wins over a file of that name, which somebody else could have put there. */

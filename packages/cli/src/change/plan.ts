@@ -1,8 +1,7 @@
 /** `cluster plan` writes the steps that lead to the configuration which the options describe. */
 import { existsSync } from "node:fs";
 import type { AppClient } from "@narses/client";
-import type { ReplicaInfo } from "@narses/core";
-import { rulesFolderOf } from "@narses/core/internal";
+import { rulesFolderOf, type ReplicaInfo } from "@narses/core";
 import { loadMember, type MemberFile } from "@narses/host";
 import {
   approvalsOfSteps,
@@ -21,7 +20,7 @@ import {
   waitingPlansIn,
   writePlan,
   type Goal,
-} from "@narses/admin/internal";
+} from "@narses/admin";
 import { EVERY_REPLICA } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, failureOf, usage } from "../failure.ts";

@@ -3,7 +3,7 @@ import { withConnection } from "../connection.ts";
 import type { ClientFlags } from "../options.ts";
 import type { CommandContext } from "../context.ts";
 import { table } from "../table.ts";
-import { openAsker, type ReadyAnswer } from "@narses/admin/internal";
+import { openAsker, type ReadyAnswer } from "@narses/admin";
 import { epochsToDisplay } from "./current-epochs.ts";
 
 /** How long to wait for a connection. Enough replicas have just answered, so this affects only the others. */

@@ -1,7 +1,7 @@
 /** Writes an up-to-date cluster file for a user. */
 import { statSync } from "node:fs";
 import type { ClusterConfig } from "@narses/core";
-import { jsonText, writeClusterFile } from "@narses/host/internal";
+import { jsonText, writeClusterFile } from "@narses/host";
 import { writeSynced } from "@narses/storage";
 import type { CommandContext } from "../context.ts";
 

@@ -20,7 +20,7 @@ import {
   writePlan,
   type OpenStep,
   type Plan,
-} from "@narses/admin/internal";
+} from "@narses/admin";
 import { openConnection, type Connection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import type { ClientFlags } from "../options.ts";

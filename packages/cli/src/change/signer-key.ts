@@ -19,6 +19,6 @@ export function keyFileOf({ home, key }: SignerFlags): string {
 }
 
 export async function keyOf(flags: SignerFlags): Promise<SigningKey> {
-  const { loadKey } = await import("@narses/admin/internal");
+  const { loadKey } = await import("@narses/admin");
   return loadKey(keyFileOf(flags), readPassphrase(flags.passphraseFile)).key;
 }

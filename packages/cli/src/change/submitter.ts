@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { toHex, type ClusterConfig, type SigningKey } from "@narses/core";
-import { withReaderKey } from "@narses/client/internal";
+import { withReaderKey } from "@narses/client";
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import { loadClientKey } from "../connection.ts";
 import type { ClientFlags } from "../options.ts";

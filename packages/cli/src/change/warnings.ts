@@ -1,5 +1,5 @@
 /** Collects and prints what a plan would break, for its planner and its signers. */
-import { statedWarnings, stepsText, type OpenStep } from "@narses/admin/internal";
+import { statedWarnings, stepsText, type OpenStep } from "@narses/admin";
 import type { AppClient } from "@narses/client";
 import type { Product } from "../product.ts";
 

@@ -2,10 +2,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Epochs } from "@narses/client";
-import type { ClusterConfig, SigningKey } from "@narses/core";
-import { clientsChoiceOf } from "@narses/core/internal";
+import { clientsChoiceOf, type ClusterConfig, type SigningKey } from "@narses/core";
 import { loadHomeFiles } from "@narses/host";
-import { fetchPlan, withdrawSignature } from "@narses/admin/internal";
+import { fetchPlan, withdrawSignature } from "@narses/admin";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import { argument, type Args, type CommandContext } from "../context.ts";

@@ -5,13 +5,15 @@ import {
   keysInRange,
   oldestVersionOf,
   originOf,
+  rulesAt,
+  rulesFolderOf,
+  unawaited,
   type AppEntry,
   type Application,
   type ClusterConfig,
   type KeyRange,
   type Notice,
 } from "@narses/core";
-import { rulesAt, rulesFolderOf, unawaited } from "@narses/core/internal";
 import type { Product } from "../product.ts";
 
 const warning = (text: string): Notice => ({ kind: "warning", text });

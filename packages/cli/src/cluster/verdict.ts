@@ -2,7 +2,7 @@
 import { traitsOf, type ClusterConfig } from "@narses/core";
 import type { Product } from "../product.ts";
 import { count } from "../table.ts";
-import { answeringOf, healthOf, quorumOf, SETTLE_MS, type Answering, type ReplicaReport } from "@narses/admin/internal";
+import { answeringOf, healthOf, quorumOf, SETTLE_MS, type Answering, type ReplicaReport } from "@narses/admin";
 
 const START_ADVICE =
   "; start the replicas that do not answer. If their addresses have changed, " +

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { approversOf } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
-import type { ClusterHealth } from "@narses/admin/internal";
+import type { ClusterHealth } from "@narses/admin";
 import { peekAtHome, publicKeyIn } from "../locations.ts";
 import type { ClientFlags } from "../options.ts";
 import type { Product } from "../product.ts";

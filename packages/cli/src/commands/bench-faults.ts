@@ -1,8 +1,7 @@
 /** `bench faults` measures in simulated time what service is left under each fault. */
 import { getHeapStatistics } from "node:v8";
 import { InvalidArgumentError, Option, type Command } from "commander";
-import { bundleBytes, type Protocol } from "@narses/complexity";
-import { faultsOf, nameOf } from "@narses/complexity/internal";
+import { bundleBytes, faultsOf, nameOf, type Protocol } from "@narses/complexity";
 import { DEFAULT_PARAMETERS, REPLICAS_MAX } from "@narses/core";
 import {
   describeDistances,
@@ -13,7 +12,7 @@ import {
   type Distances,
   type Experiment,
   type FaultName,
-} from "@narses/simulator/internal";
+} from "@narses/simulator";
 import { FaultRuns, measuredSecondsOf } from "../bench/fault-runs.ts";
 import { reportFaults, SECONDS_MAX, type FaultPoint, type FaultRow } from "../bench/faults-report.ts";
 import { memoryAvailable, runBenchmark } from "../bench/runner.ts";

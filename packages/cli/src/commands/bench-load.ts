@@ -1,7 +1,6 @@
 /** `bench throughput` and `bench latency` load a cluster with the user's own operations. */
 import type { Command } from "commander";
-import type { Protocol } from "@narses/complexity";
-import { faultsOf } from "@narses/complexity/internal";
+import { faultsOf, type Protocol } from "@narses/complexity";
 import { REPLICAS_MAX } from "@narses/core";
 import { pointName, reportLoad, type LoadPoint, type LoadRow } from "../bench/load-report.ts";
 import type { Plan } from "../bench/measure.ts";

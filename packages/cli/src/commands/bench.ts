@@ -2,8 +2,8 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { getHeapStatistics } from "node:v8";
 import { Option, type Command } from "commander";
-import { bundleBytes } from "@narses/complexity";
 import {
+  bundleBytes,
   counting,
   isByzantine,
   isEngine,
@@ -12,7 +12,7 @@ import {
   problemOfCase,
   SCENARIOS,
   type Case,
-} from "@narses/complexity/internal";
+} from "@narses/complexity";
 import { DEFAULT_PARAMETERS, quorums, REPLICAS_MAX } from "@narses/core";
 import { reportComplexity, type ComplexityRow } from "../bench/complexity-report.ts";
 import { beside, isForeign, runBenchmark } from "../bench/runner.ts";

@@ -11,7 +11,7 @@ interface BuildFlags {
 }
 
 async function build({ output }: CommandContext, [source = "app.ts"]: Args, flags: BuildFlags): Promise<undefined> {
-  const { buildRules } = await import("@narses/rules/internal");
+  const { buildRules } = await import("@narses/rules");
   const { appPath } = await import("@narses/simulator/loader");
   const built = await buildRules(appPath(source), appPath(flags.out), { replace: flags.replace === true });
   for (const warning of built.warnings) output.note(`warning: ${warning}`);

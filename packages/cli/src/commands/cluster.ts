@@ -1,8 +1,7 @@
 /** The `cluster` commands, which show the configuration and reconfigure a running cluster. */
 import { join } from "node:path";
 import { InvalidArgumentError, Option, type Command } from "commander";
-import { quorums, READS_CHOICES, REPLICAS_MAX, traitsOf } from "@narses/core";
-import { CLIENTS_CHOICES } from "@narses/core/internal";
+import { CLIENTS_CHOICES, quorums, READS_CHOICES, REPLICAS_MAX, traitsOf } from "@narses/core";
 import { writeSynced } from "@narses/storage";
 import { addAbandonCommands } from "./abandon.ts";
 import type { ApplyFlags } from "../change/apply.ts";

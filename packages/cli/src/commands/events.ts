@@ -32,7 +32,7 @@ async function print(
 ): Promise<void> {
   const { output } = context;
   const { cursorText } = await import("@narses/client");
-  const { eventDocument, executedSeq, receiptDocument } = await import("@narses/gateway/internal");
+  const { eventDocument, executedSeq, receiptDocument } = await import("@narses/gateway");
   const client = connection.client as AppClient;
   const end = flags.follow === true ? {} : { to: await executedSeq(connection) };
   for await (const event of await client.subscribe({ ...start, ...end, signal: context.signal })) {

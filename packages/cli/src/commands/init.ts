@@ -1,10 +1,16 @@
 /** `init`: keys, cluster file and a home directory for each replica. */
 import { readFileSync } from "node:fs";
 import { Option, type Command } from "commander";
-import { READS_CHOICES, REPLICAS_MAX, type ClusterConfig, type EngineName } from "@narses/core";
-import { approvalOf, CLIENTS_CHOICES } from "@narses/core/internal";
+import {
+  approvalOf,
+  CLIENTS_CHOICES,
+  READS_CHOICES,
+  REPLICAS_MAX,
+  type ClusterConfig,
+  type EngineName,
+} from "@narses/core";
 import type { CreateClusterOptions } from "@narses/host";
-import { parseExactJson } from "@narses/gateway/internal";
+import { parseExactJson } from "@narses/gateway";
 import { CommandError, EXIT } from "../failure.ts";
 import { reportInit } from "../founding/report.ts";
 import { examples, hostList, integerOption, list, readPassphrase } from "../options.ts";

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { Epochs, type AppClient } from "@narses/client";
 import { toHex, type Application, type SigningKey } from "@narses/core";
-import type { ClosingSigner, KeyedTokens, KeyJournal, MirrorGatewayOptions } from "@narses/gateway/internal";
+import type { ClosingSigner, KeyedTokens, KeyJournal, MirrorGatewayOptions } from "@narses/gateway";
 import type { Command } from "commander";
 import { loadClientKey, openWithKey, withConnection, type Connection, type Opening } from "../connection.ts";
 import type { CommandContext, Runner } from "../context.ts";
@@ -54,7 +54,7 @@ async function mirrorOf({ epochs }: Connection, flags: ServeFlags, opening: Open
 }
 
 async function signerOf(connection: Connection, { flags, opening, journal, keyOf }: Signing): Promise<ClosingSigner> {
-  const { awaitQuorum, createSigner, createSignerPool } = await import("@narses/gateway/internal");
+  const { awaitQuorum, createSigner, createSignerPool } = await import("@narses/gateway");
   return createSignerPool({
     shared: createSigner(connection, journal, opening.app),
     keyOf,
@@ -75,7 +75,7 @@ const admitsByParty = (flags: ServeFlags): Promise<boolean> =>
     .catch(() => false);
 
 async function serve({ output, signal }: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
-  const { checkExposure, KeyJournal, readTokenFile } = await import("@narses/gateway/internal");
+  const { checkExposure, KeyJournal, readTokenFile } = await import("@narses/gateway");
   const { startGateway } = await import("@narses/gateway");
   const { behindProxy, rate, forwardOnly = false } = flags;
   const { note } = output;

@@ -21,7 +21,7 @@ import {
   type Difference,
   type ReplicaReport,
   type ReplicaState,
-} from "@narses/admin/internal";
+} from "@narses/admin";
 import { leaseMs, originOf, quorums, traitsOf, type ClusterConfig } from "@narses/core";
 import type { AppClient, Epochs } from "@narses/client";
 import { EVERY_REPLICA, withConnection, glanceTimeouts } from "../connection.ts";
@@ -51,7 +51,7 @@ async function reportsOf(flags: ClientFlags, note: (text: string) => void): Prom
       timeouts: glanceTimeouts(flags),
       note,
     };
-    const { clusterHealth } = await import("@narses/admin/internal");
+    const { clusterHealth } = await import("@narses/admin");
     return await withConnection(flags, opening, async (connection) => {
       const { reports } = await clusterHealth(connection.client as AppClient);
       return { reports, epochs: connection.epochs };

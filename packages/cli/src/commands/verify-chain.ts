@@ -2,10 +2,9 @@
  * `verify chain` verifies every block from genesis, read from a running replica, a stopped replica's disk or an
  * archive.
  */
-import { verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
-import { placeText } from "@narses/client/internal";
+import { placeText, verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
 import { NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
-import { readArchive } from "@narses/admin/internal";
+import { readArchive } from "@narses/admin";
 import { chainFromCluster } from "../chain/from-cluster.ts";
 import { archivedChain, storedChain, type CertifiedBlock, type ChainSource } from "../chain/source.ts";
 import { verifyChain, type ChainReport } from "@narses/mirror";

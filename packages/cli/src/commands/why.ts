@@ -32,7 +32,7 @@ interface Answer {
 
 async function ask({ client, transport }: Connection, replicas: readonly number[]): Promise<readonly Answer[]> {
   const { parseWhyReport } = await import("@narses/runtime");
-  const { whyUnanswered } = await import("@narses/admin/internal");
+  const { whyUnanswered } = await import("@narses/admin");
   const deadline = Date.now() + STRAGGLERS_MS;
   const missing = (): boolean => replicas.some((replica) => transport.peers()[replica]?.connected !== true);
   while (missing() && Date.now() < deadline) await delay(50);

@@ -3,8 +3,7 @@ import { existsSync, statSync } from "node:fs";
 import { isIP } from "node:net";
 import { basename, isAbsolute, join, posix, relative, resolve, sep } from "node:path";
 import { formatAddress, isLoopback, type Address } from "@narses/gateway";
-import { isLoopbackAddress, type HomeFiles } from "@narses/host";
-import { linkFilesBeside } from "@narses/host/internal";
+import { isLoopbackAddress, linkFilesBeside, type HomeFiles } from "@narses/host";
 import { usage } from "../failure.ts";
 import {
   addressesOf,

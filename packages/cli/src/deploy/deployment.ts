@@ -4,7 +4,7 @@ import { formatAddress, type Address } from "@narses/gateway";
 import type { ClusterConfig } from "@narses/core";
 import type { HomeFiles } from "@narses/host";
 import type { AppFlags, Product } from "../product.ts";
-import { readJsonFile } from "@narses/admin/internal";
+import { readJsonFile } from "@narses/admin";
 
 /** The files that `deploy` copies have the same place in a checkout and in the installed package. */
 export const TEMPLATES: URL = new URL("../../deploy/", import.meta.url);

@@ -4,7 +4,7 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 import type { HomeFiles } from "@narses/host";
 import { readSources } from "@narses/simulator/loader";
 import { usage } from "../failure.ts";
-import { readJsonFile } from "@narses/admin/internal";
+import { readJsonFile } from "@narses/admin";
 import { isInside, pathsOf, type HostDeployment, type JobFile } from "./deployment.ts";
 
 type Packages = Readonly<Record<string, { readonly resolved?: string; readonly link?: boolean }>>;

@@ -1,13 +1,18 @@
 /** Turns `--gateway`, `--snapshot` and `--archive` into jobs. Each gets only the files that its own options name. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, extname, join, resolve } from "node:path";
-import { readJsonFile } from "@narses/admin/internal";
+import { readJsonFile } from "@narses/admin";
 import { Epochs } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
-import { isLoopback, type Address } from "@narses/gateway";
-import { checkExposure, checkServiceExposure, parseAddress, readTokenFile } from "@narses/gateway/internal";
-import { loadCluster, type HomeFiles } from "@narses/host";
-import { linkFileOf, linkFilesBeside } from "@narses/host/internal";
+import {
+  checkExposure,
+  checkServiceExposure,
+  isLoopback,
+  parseAddress,
+  readTokenFile,
+  type Address,
+} from "@narses/gateway";
+import { linkFileOf, linkFilesBeside, loadCluster, type HomeFiles } from "@narses/host";
 import type { Command } from "commander";
 import { CommandError, usage } from "../failure.ts";
 import { tlsFilesOf } from "../listen-options.ts";

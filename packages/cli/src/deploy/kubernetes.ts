@@ -3,8 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { quorums } from "@narses/core";
 import { isLoopback } from "@narses/gateway";
-import type { HomeFiles } from "@narses/host";
-import { jsonText } from "@narses/host/internal";
+import { jsonText, type HomeFiles } from "@narses/host";
 import { CACHE_BYTES_DEFAULT } from "@narses/storage";
 import {
   addressesOf,

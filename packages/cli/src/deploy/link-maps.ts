@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { clusterIdOf } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
-import { jsonText, linkFileOf, linkFilesOf } from "@narses/host/internal";
+import { jsonText, linkFileOf, linkFilesOf } from "@narses/host";
 import { usage } from "../failure.ts";
 import { CLUSTER_FILE, jobsOf, type Deployment, type Job } from "./deployment.ts";
 

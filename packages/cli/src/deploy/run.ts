@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { makeSyncedDirectory, writeSynced } from "@narses/storage";
-import { checkRulesFile } from "@narses/core/internal";
+import { checkRulesFile } from "@narses/core";
 import { loadHomeFiles, type HomeFiles } from "@narses/host";
 import type { Command } from "commander";
 import type { CommandContext } from "../context.ts";

@@ -3,7 +3,7 @@
  */
 import { fork, type ChildProcess } from "node:child_process";
 import { rmSync } from "node:fs";
-import type { LiveStream } from "@narses/client/internal";
+import type { LiveStream } from "@narses/client";
 import type { EngineName } from "@narses/core";
 import { CommandError, EXIT, type Failure } from "../failure.ts";
 import { openConnection, type Connection } from "../connection.ts";

@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import process from "node:process";
-import { loadKey } from "@narses/admin/internal";
+import { loadKey } from "@narses/admin";
 import { connect, clusterIdOf, verifyReceipt, type AppClient, type Subscription } from "@narses/client";
 import {
   NarsesError,
@@ -28,8 +28,7 @@ import {
 import { genesisFor, type AppModule } from "@narses/simulator/loader";
 import { CommandError, EXIT, failureOf, type Exit, type Failure } from "../failure.ts";
 import { freePorts } from "../ports.ts";
-import { receiptText } from "@narses/gateway";
-import { jsonSchemaOf } from "@narses/gateway/internal";
+import { jsonSchemaOf, receiptText } from "@narses/gateway";
 import { ADMIN, type Answer, type Call, type Clients, type ReplicaLine, type Request } from "./messages.ts";
 import { reportToParent } from "./report-to-parent.ts";
 import { AppMonitor } from "./app-monitor.ts";

@@ -4,14 +4,12 @@ import {
   fromJsonSchema,
   keyConflict,
   operationHash,
-  type GatewayMirror,
-  type MirrorGatewayOptions,
-} from "@narses/gateway/internal";
-import {
   startGateway,
   type Gateway,
+  type GatewayMirror,
   type GatewayOptions,
   type GatewaySigner,
+  type MirrorGatewayOptions,
   type SignedAnswer,
 } from "@narses/gateway";
 import { fromHex, NarsesError } from "@narses/core";

@@ -1,5 +1,5 @@
 /** Answers live questions and checks keys in the child process of `narses dev`, which alone loads the application. */
-import type { LiveChange, LiveUpdate } from "@narses/client/internal";
+import type { LiveChange, LiveUpdate } from "@narses/client";
 import type { KeptMirror } from "../gateway-mirror.ts";
 import type { LiveCall } from "./messages.ts";
 import { reportToParent } from "./report-to-parent.ts";

@@ -1,7 +1,6 @@
 /** The messages between `narses dev` and the child process that runs its replicas. */
-import type { SubscribedEvent } from "@narses/client";
-import type { LiveChange, LiveRequest, LiveUpdate } from "@narses/client/internal";
-import type { GatewayMirror } from "@narses/gateway/internal";
+import type { LiveChange, LiveRequest, LiveUpdate, SubscribedEvent } from "@narses/client";
+import type { GatewayMirror } from "@narses/gateway";
 import type { Failure } from "../failure.ts";
 
 /** The name of the key in the cluster's admin.key. Any other name stands for its test key. */

@@ -3,8 +3,15 @@ import { once } from "node:events";
 import { readdirSync, statSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { checkProtection, expiryOf, holderOf, openAccessOf, readCertificate, type HomeFiles } from "@narses/host";
-import { userOf } from "@narses/host/internal";
+import {
+  checkProtection,
+  expiryOf,
+  holderOf,
+  openAccessOf,
+  readCertificate,
+  userOf,
+  type HomeFiles,
+} from "@narses/host";
 import { attempt, finding, type Finding } from "./finding.ts";
 
 const EXPIRES_SOON_MS = 14 * 86_400_000;

@@ -1,7 +1,7 @@
 /** Checks that each peer can be reached with the expected key, and compares this machine's clock with theirs. */
 import type { ClusterConfig, SigningKey } from "@narses/core";
 import { holderOf, type HomeFiles } from "@narses/host";
-import { openAsker, type ReadyAnswer } from "@narses/admin/internal";
+import { openAsker, type ReadyAnswer } from "@narses/admin";
 import { seconds } from "../table.ts";
 import { finding, type Finding } from "./finding.ts";
 

@@ -1,7 +1,6 @@
 /** Runs the checks of `doctor`, and prints what they found. */
 import type { StateMachine } from "@narses/core";
-import { loadHome, loadHomeFiles, type HomeFiles, type ReplicaHome } from "@narses/host";
-import { dryStart } from "@narses/host/internal";
+import { dryStart, loadHome, loadHomeFiles, type HomeFiles, type ReplicaHome } from "@narses/host";
 import type { CommandContext } from "../context.ts";
 import { EXIT, failureOf, type Exit } from "../failure.ts";
 import { readPassphrase } from "../options.ts";

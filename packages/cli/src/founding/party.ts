@@ -14,7 +14,7 @@ import {
   type MemberFile,
 } from "@narses/host";
 import { genesisNotices, noticesAsFounded } from "../cluster/notices.ts";
-import { noticeLines, visible } from "@narses/admin/internal";
+import { noticeLines, visible } from "@narses/admin";
 import type { CommandContext } from "../context.ts";
 import { usage } from "../failure.ts";
 import { readPassphrase } from "../options.ts";

@@ -1,16 +1,18 @@
 /** Describes a new cluster to the parties that found it. */
 import { clusterIdOf } from "@narses/client";
 import {
+  clientsChoiceOf,
   defaultParameters,
   PARAMETER_DEFAULTS,
   quorums,
+  switchesOf,
   traitsOf,
+  WINDOW,
   type ClusterConfig,
   type Parameters,
 } from "@narses/core";
-import { clientsChoiceOf, switchesOf, WINDOW } from "@narses/core/internal";
 import { fields } from "../table.ts";
-import { departureText, differencesOf, visible, type Difference } from "@narses/admin/internal";
+import { departureText, differencesOf, visible, type Difference } from "@narses/admin";
 import type { Product } from "../product.ts";
 
 /** The longest genesis that a review prints. The fingerprint covers a longer one too. */

@@ -1,5 +1,5 @@
 /** What `narses new` writes: the smallest project that is typed, tested and runs. */
-import { PRIVATE_FILES } from "@narses/core/internal";
+import { PRIVATE_FILES } from "@narses/core";
 
 export const APP = `/**
  * The application. Every replica applies the same operations in the same order, so the handlers must be deterministic:

@@ -1,7 +1,7 @@
 /** Finds the source from which this program was installed, as a dependency specifier for package.json. */
 import { basename, dirname, isAbsolute, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { readJsonFile } from "@narses/admin/internal";
+import { readJsonFile } from "@narses/admin";
 
 interface Manifest {
   readonly name?: string;

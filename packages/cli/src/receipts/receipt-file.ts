@@ -4,9 +4,8 @@
  * fields help to find a receipt.
  */
 import { closeSync, fsyncSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
-import type { ClusterConfig, Receipt } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
-import { RECEIPT_TYPE, receiptDocument } from "@narses/gateway/internal";
+import { unawaited, type ClusterConfig, type Receipt } from "@narses/core";
+import { RECEIPT_TYPE, receiptDocument } from "@narses/gateway";
 import { CommandError, EXIT, failureOf } from "../failure.ts";
 import { requireNewFile, writeNewFile, writeWhole, type Write } from "./new-file.ts";
 import { isBase64, jsonProblem, parseProofJson } from "./proof-text.ts";

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Product } from "../product.ts";
-import { readJsonFile } from "@narses/admin/internal";
+import { readJsonFile } from "@narses/admin";
 
 /** "unsigned" means that the `recovery.json` beside the cluster file has no signature. */
 export type Approval = "unsigned" | "unchecked";

@@ -11,7 +11,7 @@ import {
   type RecoveredCluster,
   type RecoveryApproval,
 } from "@narses/host";
-import { readArchive } from "@narses/admin/internal";
+import { readArchive } from "@narses/admin";
 import { keyFileOf, keyOf } from "../change/signer-key.ts";
 import { EXIT, usage, type Exit } from "../failure.ts";
 import { readCluster } from "../locations.ts";

@@ -1,6 +1,6 @@
 /** Implements `snapshot save` and `snapshot verify`. */
 import { Epochs, type AppClient } from "@narses/client";
-import { saveSnapshot, type SavedSnapshot } from "@narses/admin/internal";
+import { saveSnapshot, type SavedSnapshot } from "@narses/admin";
 import { verifySnapshot } from "@narses/host";
 import { openConnection, type Connection } from "../connection.ts";
 import { usage, type Exit } from "../failure.ts";

@@ -6,8 +6,7 @@ import { appendFile, readFile } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import { Epochs } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
-import type { RecoveryApproval } from "@narses/host";
-import { isLoopbackAddress } from "@narses/host/internal";
+import { isLoopbackAddress, type RecoveryApproval } from "@narses/host";
 import { createClientTransport } from "@narses/network";
 
 /** A replica that neither accepts nor refuses a connection within this time counts as stopped. */

@@ -14,7 +14,7 @@ import {
 } from "@narses/core";
 import { hasher, verifyingKey } from "@narses/crypto";
 import { clusterId, createCodec, type Codec } from "@narses/wire";
-import type { EpochStart } from "@narses/membership/internal";
+import type { EpochStart } from "@narses/membership";
 
 /** The replicas of one epoch, with everything that is needed to verify their signatures. */
 export interface Membership {

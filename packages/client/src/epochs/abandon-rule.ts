@@ -6,7 +6,7 @@
  * finished the block and never will.
  */
 import type { ClusterConfig, Digest } from "@narses/core";
-import { approvalsFor, signersOf, type ClusterChange } from "@narses/membership/internal";
+import { approvalsFor, signersOf, type ClusterChange } from "@narses/membership";
 
 type Signatures = ClusterChange["signatures"];
 

@@ -4,7 +4,7 @@
  */
 import { quorums } from "@narses/core";
 import { missingPledges, type AbandonEpoch, type AbandonRequest } from "./abandon-rule.ts";
-import { abandons, parseAbandonment, type ClusterChange, type OperationPlace } from "@narses/membership/internal";
+import { abandons, parseAbandonment, type ClusterChange, type OperationPlace } from "@narses/membership";
 
 /** What a replica answers to the call `abandon`. */
 export interface AbandonAnswer {

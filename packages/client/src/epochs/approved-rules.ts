@@ -1,6 +1,5 @@
 /** Finds the schemas with which a client checks its requests. It runs only the approved rules files. */
-import type { Application } from "@narses/core";
-import { rulesFolderOf, schemasOf, type RulesFile } from "@narses/core/internal";
+import { rulesFolderOf, schemasOf, type Application, type RulesFile } from "@narses/core";
 import type { Epochs } from "./epochs.ts";
 
 const byEpoch = new WeakMap<object, Application>();

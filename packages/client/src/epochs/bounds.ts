@@ -6,7 +6,7 @@
 import type { BlockHeader, Digest } from "@narses/core";
 import { invalid } from "../verify/invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
-import type { EpochStart } from "@narses/membership/internal";
+import type { EpochStart } from "@narses/membership";
 
 /** The block that a proof is about. Every proof names a slot, and most name more. */
 export interface SignedBlock extends Partial<Pick<BlockHeader, "timestampMs" | "parent" | "batchDigest">> {

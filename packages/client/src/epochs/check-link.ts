@@ -1,7 +1,7 @@
 /** Verifies one link between two epochs. */
 import { NarsesError } from "@narses/core";
 import { hasher, verifyStateProof } from "@narses/crypto";
-import { decodeNextEpoch, type EpochStart, type NextEpoch } from "@narses/membership/internal";
+import { decodeNextEpoch, type EpochStart, type NextEpoch } from "@narses/membership";
 import { blockHash, epochKey, restrictedEpochKey } from "@narses/wire";
 import type { Membership } from "../cluster/membership.ts";
 import { fromBase64 } from "../support/text-bytes.ts";

@@ -2,9 +2,8 @@
  * Tracks the epochs of a cluster, starting from its first cluster file. The replicas of each epoch sign a link that
  * proves the next configuration. Anyone who holds the first file can verify the links without trusting their source.
  */
-import { InvariantViolation, NarsesError, type ClusterConfig, type Digest } from "@narses/core";
-import { typoHint } from "@narses/core/internal";
-import type { EpochStart } from "@narses/membership/internal";
+import { InvariantViolation, NarsesError, typoHint, type ClusterConfig, type Digest } from "@narses/core";
+import type { EpochStart } from "@narses/membership";
 import { createMembership, type Membership } from "../cluster/membership.ts";
 import { fromBase64, toBase64 } from "../support/text-bytes.ts";
 import { configOf, provenFirst, provenLink, rememberedFile, startOf, type ProvenEpoch } from "./proven-epochs.ts";

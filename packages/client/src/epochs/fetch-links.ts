@@ -5,8 +5,7 @@
  * that it has not: the replica may be behind, or Byzantine. Only a quorum can. A correct replica stops answering
  * "there is no link" before it signs the end of its epoch, and any two quorums share a correct replica.
  */
-import type { ClientTransport, ReplicaId } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import { unawaited, type ClientTransport, type ReplicaId } from "@narses/core";
 import { systemTimers, type Timers } from "../support/timers.ts";
 import type { Epochs } from "./epochs.ts";
 import { pollEpochs } from "./poll-epochs.ts";

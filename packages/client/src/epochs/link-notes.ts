@@ -1,6 +1,6 @@
 /** Lets a program keep what it has verified for its later processes. Without notes, each process verifies anew. */
 import type { Digest } from "@narses/core";
-import type { EpochStart } from "@narses/membership/internal";
+import type { EpochStart } from "@narses/membership";
 import { grow, REMEMBERED_VARIANTS_MAX, useNotebook, type ProvenEpoch } from "./proven-epochs.ts";
 
 /** A process renews its notes once it has verified this many links that they lack. */

@@ -1,6 +1,5 @@
 /** Polls the replicas for the links to later epochs, until the caller ends the poll. */
-import type { ClientTransport, ReplicaId } from "@narses/core";
-import { isThenable, unawaited } from "@narses/core/internal";
+import { isThenable, unawaited, type ClientTransport, type ReplicaId } from "@narses/core";
 import { CALL_RESULT_BYTES_MAX, decodePayload, encodePayload, PAYLOAD_LIMITS, type Codec } from "@narses/wire";
 import type { Timers } from "../support/timers.ts";
 

@@ -6,7 +6,7 @@
  * everything that a verification reads, and gives out only copies, so no caller can change another one's verdict.
  */
 import type { ClusterConfig, Digest, Epoch } from "@narses/core";
-import type { EpochStart } from "@narses/membership/internal";
+import type { EpochStart } from "@narses/membership";
 import { createMembership, type Membership } from "../cluster/membership.ts";
 import { toBase64 } from "../support/text-bytes.ts";
 import { bytesOfLink, checkLink } from "./check-link.ts";

@@ -1,6 +1,6 @@
 /** Signs a reconfiguration with either kind of key. */
 import type { Digest, SigningKey } from "@narses/core";
-import { signChange as signAtOnce, type ClusterChange } from "@narses/membership/internal";
+import { signChange as signAtOnce, type ClusterChange } from "@narses/membership";
 import { withSignature, type AnySigningKey } from "../support/signing.ts";
 
 /** A person may have to confirm an administrator's signature, so the signer gets more time than a client's does. */

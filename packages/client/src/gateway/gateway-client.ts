@@ -1,6 +1,9 @@
 /** Implements a client that trusts only receipts, and hands its signed bundles to an HTTP gateway. */
 import {
   conforming,
+  KEY_CONFLICT,
+  KEY_REPEATED,
+  KEYS_FULL,
   NarsesError,
   requestId,
   seqNum,
@@ -13,8 +16,7 @@ import {
   type Operation,
   type SigningKey,
 } from "@narses/core";
-import { KEY_CONFLICT, KEY_REPEATED, KEYS_FULL } from "@narses/core/internal";
-import { clusterIdOf, parseClusterFile } from "@narses/membership/internal";
+import { clusterIdOf, parseClusterFile } from "@narses/membership";
 import { Epochs } from "../epochs/epochs.ts";
 import { cursorText, inHistory, type EventCursor } from "../events/cursor.ts";
 import { checkHistory, historyOf } from "../events/position.ts";

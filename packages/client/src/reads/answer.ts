@@ -1,6 +1,5 @@
 /** Defines the answers to a query. Each answer reports its consistency and its slot. */
-import { NarsesError, seqNum, type ReplicaId, type SeqNum } from "@narses/core";
-import { adviceOn } from "@narses/core/internal";
+import { adviceOn, NarsesError, seqNum, type ReplicaId, type SeqNum } from "@narses/core";
 import { decodeResult } from "@narses/wire";
 import type { Agreed } from "./fast-read.ts";
 import type { Submitted } from "../submit/unit.ts";

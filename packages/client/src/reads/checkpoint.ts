@@ -5,7 +5,7 @@
 import { NarsesError } from "@narses/core";
 import type { Membership } from "../cluster/membership.ts";
 import type { CallOptions } from "../connection/calls.ts";
-import type { ClusterChange } from "@narses/membership/internal";
+import type { ClusterChange } from "@narses/membership";
 import { systemTimers, type Timers } from "../support/timers.ts";
 
 /** Every release rejects this text as an invalid reconfiguration, without calling the state machine. */

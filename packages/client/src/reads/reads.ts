@@ -6,7 +6,7 @@ import { keyBounds, withoutAfter, NarsesError, replicaId, traitsOf, type KeyRang
 import { encodeOperation } from "../submit/bundle-size.ts";
 import { requestCheckpoint } from "./checkpoint.ts";
 import type { Calls } from "../connection/calls.ts";
-import type { ClusterChange } from "@narses/membership/internal";
+import type { ClusterChange } from "@narses/membership";
 import type { Epochs } from "../epochs/epochs.ts";
 import { fastRead, type Agreed, type FastReadOptions } from "./fast-read.ts";
 import type { Links } from "../connection/links.ts";

@@ -2,8 +2,7 @@
  * Asks the replicas for their progress until a quorum has answered. The client does this when it connects, and whenever
  * it needs to confirm or replace its session.
  */
-import { NarsesError, type Logger, type ReplicaId } from "@narses/core";
-import { typoHint } from "@narses/core/internal";
+import { NarsesError, typoHint, type Logger, type ReplicaId } from "@narses/core";
 import type { Links } from "../connection/links.ts";
 import type { Membership } from "../cluster/membership.ts";
 import type { ResolvedOptions } from "../options.ts";

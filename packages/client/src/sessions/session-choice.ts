@@ -12,8 +12,7 @@
  * 4. Two processes with the same key and anchor differ in up to 20 random bits. If those match too, their request
  *    ids collide. Each id still executes once, and the other operation is answered with ALREADY_EXECUTED.
  */
-import { seqNum, sessionNumber, SESSIONS_PER_ANCHOR, type Quorums } from "@narses/core";
-import { SESSION_ANCHORS } from "@narses/core/internal";
+import { seqNum, SESSION_ANCHORS, sessionNumber, SESSIONS_PER_ANCHOR, type Quorums } from "@narses/core";
 
 /** A replica's answer to the control call `session`. */
 export interface SessionAnswer {

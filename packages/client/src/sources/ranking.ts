@@ -2,7 +2,7 @@
  * Applies the rule of `SourcePace` to a fetch that asks for one piece at a time. The quickest source gets the next
  * piece. The others are measured with a piece of new work now and then, so measuring them repeats nothing by itself.
  */
-import { SourcePace } from "@narses/core/internal";
+import { SourcePace } from "@narses/core";
 
 /** A delay of this size may come from timers or from other work of this process. */
 const JITTER_MS = 10;

@@ -1,8 +1,15 @@
 /**
  * Decides what each attempt of an operation says about itself: when it was called, and whether it asks for priority.
  */
-import { NarsesError, type ClusterConfig, type Operation } from "@narses/core";
-import { acceptsPriorityRequests, attemptLifetimeMs, dated, hasVersion2 } from "@narses/core/internal";
+import {
+  acceptsPriorityRequests,
+  attemptLifetimeMs,
+  dated,
+  hasVersion2,
+  NarsesError,
+  type ClusterConfig,
+  type Operation,
+} from "@narses/core";
 
 /**
  * After one deferral an operation usually finds room, and a priority request would have to wait for a block of its own.

@@ -1,13 +1,16 @@
 /** Attaches idempotency keys to operations, and answers a repeated operation with the receipt of its first execution. */
-import { bytesEqual, NarsesError, type Operation, type Receipt } from "@narses/core";
 import {
+  bytesEqual,
   IDEMPOTENCY_HASH_BYTES,
   KEY_CONFLICT,
   KEY_REPEATED,
+  NarsesError,
   parseFirstUse,
   withoutDate,
   type FirstUse,
-} from "@narses/core/internal";
+  type Operation,
+  type Receipt,
+} from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash } from "@narses/wire";
 import type { Epochs } from "../epochs/epochs.ts";

@@ -1,6 +1,5 @@
 /** Turns an accepted result into the value or the error that the caller receives. */
-import { AppRejection, InvariantViolation, NarsesError } from "@narses/core";
-import { adviceOn } from "@narses/core/internal";
+import { adviceOn, AppRejection, InvariantViolation, NarsesError } from "@narses/core";
 import { decodeResult } from "@narses/wire";
 import { EVICTED, inDoubt } from "./flight.ts";
 import type { Submission, Submitted } from "./unit.ts";

@@ -4,8 +4,15 @@
  * signature is cached for the other bundles of that block. Further replies need no signature check, because the
  * connection authenticates their sender.
  */
-import { rejection, type Outcome, type Rejection, type ReplicaId, type SeqNum, type Signed } from "@narses/core";
-import { ownBytes } from "@narses/core/internal";
+import {
+  ownBytes,
+  rejection,
+  type Outcome,
+  type Rejection,
+  type ReplicaId,
+  type SeqNum,
+  type Signed,
+} from "@narses/core";
 import { setBounded } from "../support/bounded.ts";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
 import { refusalOfBundle, type CheckedReply } from "./reply.ts";

@@ -3,26 +3,27 @@
  * answers with real signatures and Merkle paths. Tests can make single replicas Byzantine.
  */
 import {
-  DEFAULT_PARAMETERS,
-  NULL_DIGEST,
-  SIGNATURE_SUITE,
   assert,
+  DEFAULT_PARAMETERS,
   digest,
   epoch,
   fromHex,
+  NULL_DIGEST,
   primaryOf,
   quorums,
   replicaId,
   seqNum,
+  SIGNATURE_SUITE,
+  switchesOf,
   toHex,
   view,
   type Block,
   type BlockHeader,
   type Bundle,
   type ClusterConfig,
-  type EngineName,
   type CommitCertificate,
   type Digest,
+  type EngineName,
   type Outcome,
   type Parameters,
   type Quorums,
@@ -33,7 +34,6 @@ import {
   type SigningKey,
   type Votes,
 } from "@narses/core";
-import { switchesOf } from "@narses/core/internal";
 import { hasher, merklePath, merkleRoot, signingKeyFromSeed } from "@narses/crypto";
 import {
   blockHash,

@@ -3,7 +3,9 @@ import {
   DEFAULT_PARAMETERS,
   digest,
   epoch,
+  inSendingOrder,
   InvariantViolation,
+  isOutgoing,
   isStateMessage,
   mintVerified,
   NULL_DIGEST,
@@ -12,8 +14,8 @@ import {
   replicaId,
   seqNum,
   type Effect,
-  type EngineStatus,
   type EngineConfig,
+  type EngineStatus,
   type EngineTools,
   type Input,
   type OrderingEngine,
@@ -23,7 +25,6 @@ import {
   type Recovered,
   type ReplicaId,
 } from "@narses/core";
-import { inSendingOrder, isOutgoing } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { createEngine as createPaxos } from "@narses/paxos";
 import { createEngine as createRaft } from "@narses/raft";

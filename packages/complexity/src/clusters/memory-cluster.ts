@@ -7,9 +7,12 @@
  */
 import {
   assert,
+  DEFAULT_PARAMETERS,
   digest,
   epoch,
+  inSendingOrder,
   InvariantViolation,
+  isOutgoing,
   isStateMessage,
   mintVerified,
   NULL_DIGEST,
@@ -17,7 +20,7 @@ import {
   rejection,
   replicaId,
   requestId,
-  DEFAULT_PARAMETERS,
+  seal,
   type Batch,
   type Bundle,
   type Digest,
@@ -33,8 +36,8 @@ import {
   type Signed,
   type SignedBody,
   type SigningKey,
+  type Unsealed,
 } from "@narses/core";
-import { inSendingOrder, isOutgoing, seal, type Unsealed } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { createEngine } from "@narses/pbft";
 import { createCodec, type Codec } from "@narses/wire";

@@ -1,6 +1,5 @@
 /** The closed forms of the scenarios. Below, m replicas run, and they still send to those that have crashed. */
-import { quorums, votesPerFrameMax } from "@narses/core";
-import { PROMISE_BYTES_MAX } from "@narses/core/internal";
+import { PROMISE_BYTES_MAX, quorums, votesPerFrameMax } from "@narses/core";
 import type { Volume } from "../clusters/traffic.ts";
 import type { Costs } from "../costs.ts";
 import { batchOf, isByzantine, type Case } from "../scenario.ts";

@@ -1,7 +1,6 @@
 /** Opens the port of a service's gateway, and refuses to expose it without protection. */
 import { CommandError, failureOf, usage, type Command } from "@narses/cli";
-import type { CertificateFiles } from "@narses/gateway";
-import { checkServiceExposure, listen, type Listener, type PortOptions } from "@narses/gateway/internal";
+import { checkServiceExposure, listen, type CertificateFiles, type Listener, type PortOptions } from "@narses/gateway";
 
 /** The fields have the names of etcd's flags. */
 export interface TlsFlags {

@@ -1,6 +1,6 @@
 /** The metrics that the gateways of all services have. */
 import { atOnce, NarsesError, type OrderedReader } from "@narses/core";
-import { replicaMetrics, type Metric } from "@narses/gateway/internal";
+import { replicaMetrics, type Metric } from "@narses/gateway";
 import type { Mirror } from "@narses/mirror";
 import { backlogIn } from "../machine/backlog.ts";
 import { leaseIds } from "../machine/leases.ts";

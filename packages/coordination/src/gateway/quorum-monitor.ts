@@ -1,6 +1,5 @@
 /** Notices when a gateway is cut off from its cluster, even if no client asks anything. */
-import type { Logger } from "@narses/core";
-import { unawaited, unawaitedLogger } from "@narses/core/internal";
+import { unawaited, unawaitedLogger, type Logger } from "@narses/core";
 import type { Mirror } from "@narses/mirror";
 
 /** The pause between two linearizable reads with which a gateway checks that it reaches a quorum. */

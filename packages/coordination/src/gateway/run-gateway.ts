@@ -7,9 +7,16 @@ import { createFileLogger } from "@narses/host";
 import type { Mirror } from "@narses/mirror";
 import { silentLogger } from "@narses/runtime";
 import { addressOption, CommandError, EXIT, failureOf, integerOption, Option, type Command } from "@narses/cli";
-import { formatAddress, type Address } from "@narses/gateway";
+import {
+  formatAddress,
+  gatewayPages,
+  openProbePorts,
+  parseProbeUrls,
+  type Address,
+  type Listener,
+  type Pages,
+} from "@narses/gateway";
 import { addTlsOptions, openListener, tlsFilesOf, type TlsFlags } from "./listener.ts";
-import { gatewayPages, openProbePorts, parseProbeUrls, type Listener, type Pages } from "@narses/gateway/internal";
 import { gatewayFiles } from "./service-cluster.ts";
 import type { GatewayParts, Service } from "./service.ts";
 import { partySeal } from "./party-seal.ts";

@@ -3,7 +3,7 @@ import type { Logger, StateMachine } from "@narses/core";
 import type { Mirror } from "@narses/mirror";
 import type { Command, Product } from "@narses/cli";
 import type { GrantTerms } from "../machine/grants.ts";
-import type { Listener, Pages } from "@narses/gateway/internal";
+import type { Listener, Pages } from "@narses/gateway";
 import type { PartySeal } from "./party-seal.ts";
 
 /** The parts that a running gateway gives to the service's protocol. */

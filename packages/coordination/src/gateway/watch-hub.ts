@@ -4,8 +4,7 @@
  * starts in the past has a cursor of its own until it has caught up, so it holds up no live one.
  */
 import { textOf, type ByteRange } from "../machine/index.ts";
-import { atOnce } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import { atOnce, unawaited } from "@narses/core";
 
 /** The hub yields to the event loop after working this long. */
 const TURN_MS = 10;

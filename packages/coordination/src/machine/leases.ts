@@ -1,6 +1,12 @@
 /** Leases, and the names that are attached to them. One timer serves all leases. */
-import { AppRejection, type AppReader, type AppStore, type OperationContext, type OrderedReader } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import {
+  AppRejection,
+  unawaited,
+  type AppReader,
+  type AppStore,
+  type OperationContext,
+  type OrderedReader,
+} from "@narses/core";
 import { ALL_NAMES, namesIn } from "./byte-keys.ts";
 import {
   COMMON_LIST,

@@ -4,9 +4,8 @@ import { text } from "node:stream/consumers";
 import { silentLogger } from "@narses/runtime";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { addressOption } from "@narses/cli";
-import { formatAddress, isLoopback } from "@narses/gateway";
+import { formatAddress, isLoopback, type Listener } from "@narses/gateway";
 import { openListener, type TlsFlags } from "../../src/gateway/listener.ts";
-import type { Listener } from "@narses/gateway/internal";
 
 async function listen(address: string, tls: TlsFlags = {}): Promise<Listener> {
   const listener = await openListener({ address: addressOption(address), tls, protocols: [], logger: silentLogger });

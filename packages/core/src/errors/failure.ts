@@ -121,7 +121,7 @@ const FLAG_HINTS: Readonly<Partial<Record<NarsesError["code"], string>>> = {
 };
 
 /** An application's refusal, without the receipt that proves it. */
-export interface Refusal {
+export interface CommandRefusal {
   readonly code: string;
   readonly message: string;
   readonly seq: number;
@@ -129,7 +129,7 @@ export interface Refusal {
 }
 
 /** Returns the application's own code and message if `error` is a certified refusal, and otherwise undefined. */
-export function refusalOf(error: unknown): Refusal | undefined {
+export function refusalOf(error: unknown): CommandRefusal | undefined {
   if (!(error instanceof NarsesError) || error.code !== "APP_REJECTED") return undefined;
   const { code, message, seq, data } = error.data;
   const details = typeof data === "object" && data !== null ? (data as Readonly<Record<string, unknown>>) : {};

@@ -1,16 +1,17 @@
 /** Pins what the releases have fixed. These values decide cluster ids and stored results, so they must never change. */
 import { describe, expect, test } from "vitest";
 import manifest from "../../../../package.json" with { type: "json" };
-import { DEFAULT_PARAMETERS, LATER_PARAMETERS } from "../../src/index.ts";
 import {
+  DEFAULT_PARAMETERS,
   isAfter,
   isSwitchedOn,
+  LATER_PARAMETERS,
   parametersOf,
   profileNamed,
   RELEASES,
   SWITCHES,
   switchesOf,
-} from "../../src/internal.ts";
+} from "../../src/index.ts";
 
 test("the released switches keep their release, absent value, feature and data format", () => {
   const released = SWITCHES.filter(({ since }) => !isAfter(since, "0.6"));

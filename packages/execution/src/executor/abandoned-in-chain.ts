@@ -3,7 +3,7 @@
  * mark must be covered by a signed decision, which a later block of the chain records.
  */
 import { bytesEqual, NarsesError, type Block, type ClusterConfig, type Digest } from "@narses/core";
-import { abandons, approvalsFor, parseAbandonment, placeText, type OperationPlace } from "@narses/membership/internal";
+import { abandons, approvalsFor, parseAbandonment, placeText, type OperationPlace } from "@narses/membership";
 import { decodePayload } from "@narses/wire";
 import { changeSchema } from "../reconfiguration/change.ts";
 import { ABANDONED, type Intercept } from "./intercept.ts";

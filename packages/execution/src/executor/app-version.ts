@@ -5,20 +5,24 @@
  */
 import {
   atOnce,
+  checkRulesFile,
   describeError,
   fromHex,
   NarsesError,
   oldestVersionOf,
+  rulesAt,
+  rulesFolderOf,
   toHex,
   versionOf,
+  withNewInstances,
   type Application,
+  type Approval,
   type Hasher,
   type Logger,
   type StateMachine,
   type StateReader,
   type StateStore,
 } from "@narses/core";
-import { checkRulesFile, rulesAt, rulesFolderOf, withNewInstances, type Approval } from "@narses/core/internal";
 import { decodeOwnPayload, encodePayload } from "@narses/wire";
 import { DeterminismViolation } from "../guard/violation.ts";
 import { endLease, leaseStore } from "../state/app-store.ts";

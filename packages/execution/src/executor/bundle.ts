@@ -1,6 +1,13 @@
 /** Executes one bundle of a slot: each of its operations at most once, and then the bookkeeping of its session. */
-import type { Bundle, ClientId, Digest, Operation, Parameters, SeqNum } from "@narses/core";
-import { hasVersion2 } from "@narses/core/internal";
+import {
+  hasVersion2,
+  type Bundle,
+  type ClientId,
+  type Digest,
+  type Operation,
+  type Parameters,
+  type SeqNum,
+} from "@narses/core";
 import { asRepeated } from "@narses/wire";
 import type { CurrentEpoch } from "../reconfiguration/change.ts";
 import type { DecodedSessions } from "../sessions/decoded-sessions.ts";

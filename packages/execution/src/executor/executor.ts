@@ -4,10 +4,13 @@
  * With `checkpointRoots`, it commits to the state of the last checkpoint instead.
  */
 import {
-  InvariantViolation,
   fromHex,
   hasOwnStateRoot,
+  hasVersion2,
+  InvariantViolation,
   NULL_DIGEST,
+  requireKnownParameters,
+  rulesAt,
   toHex,
   type Batch,
   type Block,
@@ -23,7 +26,6 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
-import { hasVersion2, rulesAt, requireKnownParameters } from "@narses/core/internal";
 import { merkleRoot, merkleTree, type MerkleTree } from "@narses/crypto";
 import { blockHash, resultLeaves } from "@narses/wire";
 import { appVersionIn, upgradeApp } from "./app-version.ts";

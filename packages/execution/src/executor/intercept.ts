@@ -1,6 +1,6 @@
 /** Lets the executor's owner watch each operation of a slot, and replace the result of an abandoned one. */
 import type { ClientId, Digest, SeqNum } from "@narses/core";
-import type { OperationPlace } from "@narses/membership/internal";
+import type { OperationPlace } from "@narses/membership";
 import { encodeResult } from "@narses/wire";
 
 /** An operation that is about to run. */

@@ -1,6 +1,5 @@
 /** Tries the `mayRead` or the `partyOf` of the next rules in a dry run. */
-import { atOnce, fromHex, type Application, type SeqNum, type StateReader } from "@narses/core";
-import { rulesAt } from "@narses/core/internal";
+import { atOnce, fromHex, rulesAt, type Application, type SeqNum, type StateReader } from "@narses/core";
 import { endLease, leaseReader } from "../state/app-store.ts";
 import { partyIn, type PartyVerdict } from "./party.ts";
 

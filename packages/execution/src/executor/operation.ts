@@ -8,6 +8,7 @@ import {
   AppRejection,
   atOnce,
   describeError,
+  plainRefusalOf,
   requestId,
   type Bundle,
   type Caller,
@@ -21,7 +22,6 @@ import {
   type StateMachine,
   type StateReader,
 } from "@narses/core";
-import { plainRefusalOf } from "@narses/core/internal";
 import { decodePart, decodePayload, encodePayload, encodeResult, withEvents, type OperationResult } from "@narses/wire";
 import { runChange, type CurrentEpoch } from "../reconfiguration/change.ts";
 import { membershipOf } from "../reconfiguration/membership.ts";

@@ -6,17 +6,20 @@
  * order of written keys must match byte for byte. Only then are the first run's writes applied to the real store.
  */
 import {
+  AnswersLater,
   atOnce,
+  combineRules,
+  disown,
+  rulesFolderOf,
   type Application,
   type ApplyContext,
   type AppReader,
   type AppStore,
   type OperationContext,
   type QueryContext,
+  type RulesFile,
   type StateMachine,
 } from "@narses/core";
-import { AnswersLater, disown } from "@narses/core";
-import { combineRules, rulesFolderOf, type RulesFile } from "@narses/core/internal";
 import { withGlobalsOf } from "../executor/globals.ts";
 import { meterIn, type Meter } from "../work/meter.ts";
 import { authorsLine } from "./caller.ts";

@@ -1,6 +1,6 @@
 /** Tells an approved reconfiguration from the imitations that anybody can submit, before it is ordered. */
 import { seqNum, type BlockHeader, type Operation, type StateStore } from "@narses/core";
-import { approversOf, signersOf } from "@narses/membership/internal";
+import { approversOf, signersOf } from "@narses/membership";
 import { decodePayload } from "@narses/wire";
 import { Overlay } from "../state/overlay.ts";
 import { changeSchema, nextEpochOf, runChange, type CurrentEpoch } from "./change.ts";

@@ -4,8 +4,10 @@
  * slot.
  */
 import {
+  isAfter,
   primaryOf,
   seqNum,
+  SWITCHES,
   view,
   type ClusterConfig,
   type Digest,
@@ -13,7 +15,6 @@ import {
   type StateReader,
   type View,
 } from "@narses/core";
-import { isAfter, SWITCHES } from "@narses/core/internal";
 import {
   approversOf,
   changeIdOf,
@@ -29,7 +30,7 @@ import {
   type EpochStart,
   type NextEpoch,
   type Withdrawal,
-} from "@narses/membership/internal";
+} from "@narses/membership";
 import { encodeResult, epochKey, restrictedEpochKey } from "@narses/wire";
 import * as z from "zod";
 import { WITHDRAWALS_MAX } from "../limits.ts";

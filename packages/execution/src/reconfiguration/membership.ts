@@ -1,5 +1,5 @@
 /** Tells the application who runs the cluster. */
-import { approversOf } from "@narses/membership/internal";
+import { approversOf } from "@narses/membership";
 import { originOf, type ClusterConfig, type AppMembership } from "@narses/core";
 
 const known = new WeakMap<ClusterConfig, AppMembership>();

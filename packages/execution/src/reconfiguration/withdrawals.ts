@@ -5,7 +5,7 @@
  * replacement for ever. Each approver has one bounded list, so no approver can use up the room of another.
  */
 import type { ClusterConfig, StateStore } from "@narses/core";
-import { approversOf, type ChangeId } from "@narses/membership/internal";
+import { approversOf, type ChangeId } from "@narses/membership";
 import { canonicalJson } from "@narses/wire";
 import { WITHDRAWALS_MAX } from "../limits.ts";
 

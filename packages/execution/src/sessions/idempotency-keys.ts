@@ -8,9 +8,9 @@
  *
  * The names of the records are listed in groups, in order of use. Starting a group removes expired ones.
  */
-import { bytesEqual, toHex, type Hasher, type Parameters } from "@narses/core";
 import {
   attemptLifetimeMs,
+  bytesEqual,
   dateOf,
   firstUseText,
   hasVersion2,
@@ -18,9 +18,12 @@ import {
   KEY_CONFLICT,
   KEY_REPEATED,
   KEYS_FULL,
+  toHex,
   withoutDate,
   type FirstUse,
-} from "@narses/core/internal";
+  type Hasher,
+  type Parameters,
+} from "@narses/core";
 import { encodeResult } from "@narses/wire";
 import type { Overlay } from "../state/overlay.ts";
 import { readRecord, writeRecord } from "../state/records.ts";

@@ -2,8 +2,7 @@
  * Encodes reply records. A record keeps the results of consecutive bundles in the replicated state until the client
  * acknowledges them.
  */
-import { NarsesError, bytesEqual, fromHex, seqNum, type Digest, type SeqNum } from "@narses/core";
-import { copyInto } from "@narses/core/internal";
+import { bytesEqual, copyInto, fromHex, NarsesError, seqNum, type Digest, type SeqNum } from "@narses/core";
 
 export interface KeptReply {
   /** The digest of the bundle. A different bundle that reuses the same request ids does not get these results. */

@@ -1,5 +1,5 @@
 /** Makes the frozen values that an application with `sharesValues` reads. */
-import { ownText } from "@narses/core/internal";
+import { ownText } from "@narses/core";
 import { PAYLOAD_LIMITS } from "@narses/wire";
 
 /** Freezes a decoded value in place. Returns false if it holds bytes, which cannot be frozen and must not be shared. */

@@ -1,6 +1,9 @@
 /** A test cluster with real keys and the real codec, and helpers that sign as its members. */
 import {
+  claimsOf,
+  compactContents,
   epoch,
+  parametersOf,
   quorums,
   replicaId,
   requestId,
@@ -18,6 +21,7 @@ import {
   type Parameters,
   type PreparedCertificate,
   type PrePrepare,
+  type Profile,
   type Signed,
   type SignedBody,
   type SigningKey,
@@ -28,7 +32,6 @@ import {
   type VoteRef,
   type Votes,
 } from "@narses/core";
-import { claimsOf, compactContents, parametersOf, type Profile } from "@narses/core/internal";
 import { deriveReplicaSeeds, hasher, sha256, signingKeyFromSeed, verifyingKey } from "@narses/crypto";
 import { clusterId as clusterIdOf, createCodec, encodePayload, type Codec } from "@narses/wire";
 

@@ -2,13 +2,14 @@
 import {
   epoch,
   faultsTolerated,
+  parametersOf,
   replicaId,
   toHex,
   type ClusterConfig,
+  type Profile,
   type ReplicaInfo,
   type SigningKey,
 } from "@narses/core";
-import { parametersOf, type Profile } from "@narses/core/internal";
 import { sha256, signingKeyFromSeed } from "@narses/crypto";
 
 export const keyOf = (name: string): SigningKey => signingKeyFromSeed(sha256(new TextEncoder().encode(name)));

@@ -1,6 +1,6 @@
 /** Assembles the gateway's routes, and applies the checks, headers and error format that all of them share. */
 import type { HttpBindings } from "@hono/node-server";
-import { SOCKET_PATH } from "@narses/client/internal";
+import { SOCKET_PATH } from "@narses/client";
 import { atOnce, type ClusterConfig } from "@narses/core";
 import { Hono, type MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";

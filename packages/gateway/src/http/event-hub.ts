@@ -3,16 +3,19 @@
  * from the replicas one page at a time. A listener is only a cursor, so one that stops reading holds at most a page.
  */
 import {
+  checkHistory,
+  checkPosition,
   cursorText,
+  historyOf,
+  Signal,
   systemTimers,
+  withDeadline,
   type AppClient,
   type EventCursor,
   type SubscribedEvent,
   type Subscription,
 } from "@narses/client";
-import { checkHistory, checkPosition, historyOf, Signal, withDeadline } from "@narses/client/internal";
-import { NarsesError } from "@narses/core";
-import { ownText } from "@narses/core/internal";
+import { NarsesError, ownText } from "@narses/core";
 import { toJson } from "./exact-json.ts";
 import { HttpError } from "./http-error.ts";
 

@@ -1,6 +1,5 @@
 /** Serves `GET /events` as server-sent events, which resume after the header `Last-Event-ID`, or as one page. */
-import { cursorText, parseCursor, type AppClient, type EventCursor } from "@narses/client";
-import { ALIVE_MS, untilAborted } from "@narses/client/internal";
+import { ALIVE_MS, cursorText, parseCursor, untilAborted, type AppClient, type EventCursor } from "@narses/client";
 import { NarsesError } from "@narses/core";
 import type { Context } from "hono";
 import { toJson } from "./exact-json.ts";

@@ -1,7 +1,6 @@
 /** Submits a bundle that its own client has signed, and describes the outcomes. */
 import type { AppClient } from "@narses/client";
-import { NarsesError, type ClusterConfig, type Receipt } from "@narses/core";
-import { refusalOf } from "@narses/core/internal";
+import { NarsesError, refusalOf, type ClusterConfig, type Receipt } from "@narses/core";
 import { receiptText } from "./receipts.ts";
 import type { GatewayConnection } from "./options.ts";
 import { awaitQuorum } from "./quorum.ts";

@@ -1,6 +1,15 @@
 /** The gateway's error responses. Each has an HTTP status, a code, a message and the field that it concerns. */
-import type { ClusterConfig, NarsesError, Receipt } from "@narses/core";
-import { CommandError, EXIT, failureOf, refusalOf, unawaited, type Exit } from "@narses/core/internal";
+import {
+  CommandError,
+  EXIT,
+  failureOf,
+  refusalOf,
+  unawaited,
+  type ClusterConfig,
+  type Exit,
+  type NarsesError,
+  type Receipt,
+} from "@narses/core";
 import { receiptText } from "./receipts.ts";
 
 /** An error that a route throws to answer with this HTTP status and `{ error: { code, message, field } }`. */

@@ -5,9 +5,8 @@
  * - `key/<key>`: a `KeyRecord`. For a token with its own signing key, `<key>` begins with that public key and "\n".
  * - `age/<time of first use, 15 digits>/<key>`: nothing; it orders the keys for expiry
  */
-import { NarsesError } from "@narses/core";
-import { CommandError, EXIT } from "@narses/core/internal";
-import { damageOf, isDamage, openRecords, type RecordStore } from "@narses/storage/internal";
+import { CommandError, EXIT, NarsesError } from "@narses/core";
+import { damageOf, isDamage, openRecords, type RecordStore } from "@narses/storage";
 import { HttpError } from "./http-error.ts";
 
 /** A gateway remembers an idempotency key for this long after its first use. It then counts as new. */

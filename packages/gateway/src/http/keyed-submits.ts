@@ -6,10 +6,17 @@
  * 2. The operation is signed anew only when the old bundle can never execute, and no block since its signing has
  *    executed it.
  */
-import type { AppClient, Submitted } from "@narses/client";
-import { needsPriority, withSortedFields } from "@narses/client/internal";
-import { NarsesError, requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR, toHex, type Receipt } from "@narses/core";
-import { KEYS_FULL } from "@narses/core/internal";
+import { needsPriority, withSortedFields, type AppClient, type Submitted } from "@narses/client";
+import {
+  KEYS_FULL,
+  NarsesError,
+  requestId,
+  seqNum,
+  sessionNumber,
+  SESSIONS_PER_ANCHOR,
+  toHex,
+  type Receipt,
+} from "@narses/core";
 import { sha256 } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
 import { randomInt } from "node:crypto";

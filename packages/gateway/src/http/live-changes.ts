@@ -1,5 +1,5 @@
 /** Checks the changes that a page makes to its live questions, and merges those that the mirror has not taken yet. */
-import { LIVE_STREAM_QUESTIONS_MAX, type LiveChange, type LiveRequest } from "@narses/client/internal";
+import { LIVE_STREAM_QUESTIONS_MAX, type LiveChange, type LiveRequest } from "@narses/client";
 import { bytesEqual } from "@narses/core";
 import { invalidRequest } from "./http-error.ts";
 import { encodedQuestion, liveBodyOf, verifiedRequest } from "./live-request.ts";

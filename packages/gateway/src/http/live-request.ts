@@ -1,5 +1,5 @@
 /** Reads the body of `POST /query/live`, and finds out who is asking. */
-import { LIVE_STREAM_QUESTIONS_MAX, liveSigningInput, type LiveRequest } from "@narses/client/internal";
+import { LIVE_STREAM_QUESTIONS_MAX, liveSigningInput, type LiveRequest } from "@narses/client";
 import { fromHex } from "@narses/core";
 import { verifyingKey } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";

@@ -8,9 +8,8 @@ import {
   type LiveChange,
   type LiveRequest,
   type LiveUpdate,
-} from "@narses/client/internal";
-import { toHex } from "@narses/core";
-import { failureOf, refusalOf } from "@narses/core/internal";
+} from "@narses/client";
+import { failureOf, refusalOf, toHex } from "@narses/core";
 import { toJson } from "./exact-json.ts";
 import { FairShare, type Caller } from "./fair-share.ts";
 import { ORDERED_COST, tokenOf, type Asked, type Guard } from "./guard.ts";

@@ -1,5 +1,5 @@
 /** Builds the gateway's OpenAPI document, with the application's schemas and any further routes. */
-import { LIVE_STREAM_QUESTIONS_MAX } from "@narses/client/internal";
+import { LIVE_STREAM_QUESTIONS_MAX } from "@narses/client";
 import { GATEWAY_PAGE_EVENTS_MAX } from "./event-streams.ts";
 import { jsonSchemaOf, type Schemas } from "./json-schema.ts";
 import type { GatewayRoutes } from "./options.ts";

@@ -1,7 +1,6 @@
 /** What a program passes to `startGateway`. */
 import type { Application, SigningKey } from "@narses/core";
-import type { Client, Epochs } from "@narses/client";
-import type { Asker, LiveStream } from "@narses/client/internal";
+import type { Asker, Client, Epochs, LiveStream } from "@narses/client";
 import type { NetworkClientTransport } from "@narses/network";
 import type { Rate } from "./rate-limit.ts";
 import type { TokenRole, Tokens } from "../listen/tokens.ts";

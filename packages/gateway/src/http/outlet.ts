@@ -1,6 +1,6 @@
 /** Where a stream of server-sent events goes: into an HTTP response, or into a stream of a WebSocket. */
 import type { HttpBindings } from "@hono/node-server";
-import { untilAborted } from "@narses/client/internal";
+import { untilAborted } from "@narses/client";
 import type { Asked } from "./guard.ts";
 import { HttpError } from "./http-error.ts";
 

@@ -4,7 +4,7 @@
  * tokens decide. A cluster can make that choice while the gateway runs, so each request and each write looks again.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { isKeyProof } from "@narses/client/internal";
+import { isKeyProof } from "@narses/client";
 import { NarsesError } from "@narses/core";
 import { ticketIn, tokenOf, type Asked, type Guard } from "./guard.ts";
 import { HttpError } from "./http-error.ts";

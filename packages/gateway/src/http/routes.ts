@@ -1,6 +1,5 @@
 /** The routes that every gateway has. */
-import { parseCursor, type AppClient } from "@narses/client";
-import { checkHistory } from "@narses/client/internal";
+import { checkHistory, parseCursor, type AppClient } from "@narses/client";
 import { NarsesError } from "@narses/core";
 import type { Hono } from "hono";
 import { receiptDocument } from "./receipts.ts";

@@ -1,9 +1,8 @@
 /** Runs the gateway's HTTP server. */
 import { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
-import { SOCKET_PATH } from "@narses/client/internal";
-import { CommandError, EXIT, unawaited } from "@narses/core/internal";
-import { NarsesError, type Logger } from "@narses/core";
+import { SOCKET_PATH } from "@narses/client";
+import { CommandError, EXIT, NarsesError, unawaited, type Logger } from "@narses/core";
 import { isLoopback } from "../listen/address.ts";
 import type { GatewayOptions } from "./options.ts";
 import { Crowding } from "../listen/crowding.ts";

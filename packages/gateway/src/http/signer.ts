@@ -1,6 +1,5 @@
 /** Signs the requests of `narses serve` with the key of one connection. */
-import type { AppClient, Submitted } from "@narses/client";
-import { approvedRules } from "@narses/client/internal";
+import { approvedRules, type AppClient, type Submitted } from "@narses/client";
 import { conforming, NarsesError, type Application } from "@narses/core";
 import type { SigningConnection, GatewaySigner, SignedAnswer } from "./options.ts";
 import { receiptText } from "./receipts.ts";

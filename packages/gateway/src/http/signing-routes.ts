@@ -1,5 +1,5 @@
 /** The routes on which a gateway signs for its users. */
-import { outcomeOf, WAITING_READS_MAX } from "@narses/client/internal";
+import { outcomeOf, WAITING_READS_MAX } from "@narses/client";
 import { conforming, NarsesError } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import type { Context, Hono } from "hono";

@@ -1,5 +1,5 @@
 /** One stream of a WebSocket. A write ends when the consumer has confirmed it, because a browser queues without limit. */
-import { untilAborted } from "@narses/client/internal";
+import { untilAborted } from "@narses/client";
 import type { WebSocket } from "ws";
 import { invalidRequest } from "./http-error.ts";
 import type { ChangeSource } from "./live-streams.ts";

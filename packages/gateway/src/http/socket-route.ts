@@ -4,7 +4,7 @@
  */
 import { STATUS_CODES, type IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
-import { SOCKET_STREAMS_MAX } from "@narses/client/internal";
+import { SOCKET_STREAMS_MAX } from "@narses/client";
 import { WebSocketServer, type WebSocket } from "ws";
 import type { EventStreams } from "./event-streams.ts";
 import { parseExactJson, toJson } from "./exact-json.ts";

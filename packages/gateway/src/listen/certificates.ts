@@ -2,8 +2,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createSecureContext } from "node:tls";
-import { NarsesError } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import { NarsesError, unawaited } from "@narses/core";
 
 /** A changed certificate or admin token takes effect within this time. */
 export const CREDENTIALS_POLL_MS = 2_000;

@@ -1,5 +1,5 @@
 /** Refuses to expose a gateway without protection. A gateway checks this when it starts, and `deploy` does so earlier. */
-import { CommandError, EXIT, usage } from "@narses/core/internal";
+import { CommandError, EXIT, usage } from "@narses/core";
 import { formatAddress, isLoopback, type Address } from "./address.ts";
 import type { CertificateFiles } from "./certificates.ts";
 

@@ -3,8 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerOptions, ty
 import type { Socket } from "node:net";
 import { finished } from "node:stream";
 import { TLSSocket } from "node:tls";
-import { atOnce, type Logger } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import { atOnce, unawaited, type Logger } from "@narses/core";
 import { isLoopback } from "./address.ts";
 import { throttled } from "./listener.ts";
 import { jsonPage, type Page } from "./pages.ts";

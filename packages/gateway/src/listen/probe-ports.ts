@@ -1,6 +1,5 @@
 /** Serves a gateway's probes and metrics on ports of their own. */
-import type { Logger } from "@narses/core";
-import { CommandError, failureOf, usage } from "@narses/core/internal";
+import { CommandError, failureOf, usage, type Logger } from "@narses/core";
 import { parseAddress, type Address } from "./address.ts";
 import type { CertificateFiles } from "./certificates.ts";
 import { createHttpServer, sendPage } from "./http.ts";

@@ -5,7 +5,7 @@
 import { timingSafeEqual } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { CommandError, EXIT } from "@narses/core/internal";
+import { CommandError, EXIT } from "@narses/core";
 import { createTicketCheck, hashOf, isTicketOf } from "./tickets.ts";
 
 /** The rank of each role. A role has the rights of all lower ranks. */

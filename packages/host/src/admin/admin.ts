@@ -14,8 +14,16 @@ import {
   ADMIN_REQUESTS_PER_CONNECTION_MAX,
 } from "../limits.ts";
 import { certificateMetric } from "./certificate-metric.ts";
-import { isLoopback, type Address } from "@narses/gateway";
-import { createHttpServer, jsonPage, listen, readBody, sendPage, urlOf } from "@narses/gateway/internal";
+import {
+  createHttpServer,
+  isLoopback,
+  jsonPage,
+  listen,
+  readBody,
+  sendPage,
+  urlOf,
+  type Address,
+} from "@narses/gateway";
 import { createAdmission, exposureOf, type AdminProtection } from "./protection.ts";
 import { answer, PAGES, PROBES, type IdlePhase, type Observed } from "./routes.ts";
 

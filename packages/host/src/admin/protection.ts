@@ -2,14 +2,16 @@
 import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { NarsesError } from "@narses/core";
-import { readCertificate, type CertificateFiles, type Tokens } from "@narses/gateway";
 import {
   bearerToken,
   CREDENTIALS_POLL_MS,
   hasTrustedCertificate,
   parseSingleToken,
   parseTokens,
-} from "@narses/gateway/internal";
+  readCertificate,
+  type CertificateFiles,
+  type Tokens,
+} from "@narses/gateway";
 
 /** The files that protect the admin endpoint. */
 export interface AdminProtection {

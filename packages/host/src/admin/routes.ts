@@ -1,6 +1,6 @@
 /** The pages of the admin endpoint, for each phase in the life of a replica's process. */
 import type { Health, Metrics, ReplicaStatus, WhyReport } from "@narses/runtime";
-import { jsonPage, probePage, textPage, type Page } from "@narses/gateway/internal";
+import { jsonPage, probePage, textPage, type Page } from "@narses/gateway";
 
 /** What a running replica instance reports. */
 export interface Observed {

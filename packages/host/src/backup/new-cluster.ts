@@ -6,15 +6,16 @@
 import { join } from "node:path";
 import { Epochs } from "@narses/client";
 import {
+  isAfter,
   NarsesError,
   ORIGIN_REASON_LENGTH_MAX,
   originGenesis,
   originOf,
+  SWITCHES,
   type ClusterConfig,
   type Origin,
   type SnapshotHead,
 } from "@narses/core";
-import { isAfter, SWITCHES } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { lockDataDirectory, openSnapshotFile } from "@narses/storage";
 import { blockHash } from "@narses/wire";

@@ -7,13 +7,13 @@ import { NarsesError } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
   lockDataDirectory,
+  openAfterCrash,
   openStateStore,
   type DataDirectory,
   type SnapshotPage,
   type StateStaging,
 } from "@narses/storage";
-import { openAfterCrash } from "@narses/storage/internal";
-import { idOf, type PageId } from "@narses/storage/portable/internal";
+import { idOf, type PageId } from "@narses/storage/portable";
 import { keepLinks } from "../home/epochs-file.ts";
 import { loadHomeFiles, type HomeFiles } from "../home/home.ts";
 import type { SnapshotInfo, SnapshotOptions } from "./save.ts";

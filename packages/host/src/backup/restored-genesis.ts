@@ -3,12 +3,16 @@
  * and indexes are kept, and the cluster id is replaced. Sessions and kept replies are dropped, because clients start
  * over. Every replica derives the same root from the snapshot and the cluster file.
  */
-import { fromHex, NarsesError, seqNum, type Digest, type Origin } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import { fromHex, NarsesError, seqNum, unawaited, type Digest, type Origin } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import { openSnapshotFile, openStateStore, type DataDirectory, type SnapshotPage } from "@narses/storage";
-import { openAfterCrash } from "@narses/storage/internal";
-import { replacingValue } from "@narses/storage/portable/internal";
+import {
+  openAfterCrash,
+  openSnapshotFile,
+  openStateStore,
+  type DataDirectory,
+  type SnapshotPage,
+} from "@narses/storage";
+import { replacingValue } from "@narses/storage/portable";
 import { CONFIG_KEY } from "@narses/execution";
 import { genesisHeader } from "@narses/runtime";
 import { stagePages } from "./restore.ts";

@@ -1,13 +1,11 @@
 /**
  * Saves a snapshot. Everything is verified against the cluster file as it is written, so a saved file is always valid.
  */
-import { NarsesError, type ClusterConfig, type Digest, type SeqNum } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
-import { Epochs, verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/client";
-import { acceptSnapshotHead } from "@narses/client/internal";
+import { NarsesError, unawaited, type ClusterConfig, type Digest, type SeqNum } from "@narses/core";
+import { acceptSnapshotHead, Epochs, verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { createSnapshotFile, treeOf } from "@narses/storage";
-import { bucketOfId, PageOrder } from "@narses/storage/portable/internal";
+import { bucketOfId, PageOrder } from "@narses/storage/portable";
 import { clusterId as clusterIdOf } from "@narses/wire";
 import type { StateSource } from "./source.ts";
 

@@ -15,6 +15,8 @@ import {
   type StableCheckpoint,
 } from "@narses/core";
 import {
+  acceptSnapshotHead,
+  openSnapshot,
   systemTimers,
   verifySnapshotHead,
   type AppClient,
@@ -22,7 +24,6 @@ import {
   type Epochs,
   type VerifiedSnapshotHead,
 } from "@narses/client";
-import { acceptSnapshotHead, openSnapshot } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import {
   openBlockStore,
@@ -32,7 +33,7 @@ import {
   type AuthenticatedState,
   type HashTree,
 } from "@narses/storage";
-import { PageOrder, pagesOf } from "@narses/storage/portable/internal";
+import { PageOrder, pagesOf } from "@narses/storage/portable";
 import { codecOf, epochStart, recoveryHorizon } from "@narses/runtime";
 import { readEpochs } from "../home/epochs-file.ts";
 import { loadHomeFiles } from "../home/home.ts";

@@ -1,7 +1,6 @@
 /** Verifies a snapshot file using only the cluster file. Memory use does not depend on the size of the state. */
 import { existsSync } from "node:fs";
-import { NarsesError, type ClusterConfig, type Digest } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import { NarsesError, unawaited, type ClusterConfig, type Digest } from "@narses/core";
 import { Epochs, verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { openSnapshotFile, type HashTree, type SnapshotPage } from "@narses/storage";

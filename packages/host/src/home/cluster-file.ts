@@ -9,19 +9,20 @@ import {
   defaultParameters,
   epoch,
   fromHex,
+  IF_NEWER,
   NarsesError,
   PARAMETER_DEFAULTS,
   quorums,
+  READS_CHOICES,
   replicaId,
   SIGNATURE_SUITE,
+  skippableIn,
   withParameters,
-  READS_CHOICES,
   type ClusterConfig,
   type EngineName,
   type Parameters,
   type VerifyingKey,
 } from "@narses/core";
-import { IF_NEWER, skippableIn } from "@narses/core/internal";
 import { verifyingKey } from "@narses/crypto";
 import * as z from "zod";
 import { continuedBy, linkFilesBeside, type LinkFile } from "./link-files.ts";

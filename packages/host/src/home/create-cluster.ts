@@ -5,16 +5,19 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
+  approvalOf,
   faultsTolerated,
   isEngineName,
   NarsesError,
   PARAMETER_DEFAULTS,
+  PRIVATE_FILES,
+  rulesFolderOf,
   type Application,
+  type Approval,
   type ClusterConfig,
   type EngineName,
   type Parameters,
 } from "@narses/core";
-import { approvalOf, PRIVATE_FILES, rulesFolderOf, type Approval } from "@narses/core/internal";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { loadCluster, parseCluster } from "./cluster-file.ts";
 import { addressesOf, endpointsOf, type Endpoint } from "./endpoints.ts";

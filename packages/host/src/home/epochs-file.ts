@@ -6,11 +6,9 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { NarsesError, type ClusterConfig } from "@narses/core";
-import { isSwitchedOn, SWITCHES, requireKnownParameters } from "@narses/core/internal";
+import { isSwitchedOn, NarsesError, requireKnownParameters, SWITCHES, type ClusterConfig } from "@narses/core";
 import { Epochs } from "@narses/client";
-import { nodeFileSystem, replaceFile } from "@narses/storage";
-import { raiseDataFormat } from "@narses/storage/internal";
+import { nodeFileSystem, raiseDataFormat, replaceFile } from "@narses/storage";
 
 const DIRECTORY = "epochs";
 const pathOf = (directory: string, epoch: number): string => join(directory, DIRECTORY, `${epoch}.link`);

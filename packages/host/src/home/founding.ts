@@ -2,8 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { clusterIdOf } from "@narses/client";
-import { NarsesError, type ClusterConfig } from "@narses/core";
-import { requireKnownParameters } from "@narses/core/internal";
+import { NarsesError, requireKnownParameters, type ClusterConfig } from "@narses/core";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { IGNORED, json } from "./create-cluster.ts";
 import { addressesOf, endpointsOf, listenAddressOf } from "./endpoints.ts";

@@ -1,7 +1,15 @@
 /** Loads a replica's home directory: replica.json and the files that it points to. */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { NarsesError, replicaId, toHex, type ClusterConfig, type ReplicaId, type SigningKey } from "@narses/core";
+import {
+  NarsesError,
+  replicaId,
+  requireKnownParameters,
+  toHex,
+  type ClusterConfig,
+  type ReplicaId,
+  type SigningKey,
+} from "@narses/core";
 import { clusterIdOf, type Epochs } from "@narses/client";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import type { Tunnels } from "@narses/network";
@@ -10,9 +18,7 @@ import * as z from "zod";
 import { DISK_RESERVE_BYTES_DEFAULT, OPERATION_TIMEOUT_MS_DEFAULT, type KeepBlocks } from "@narses/runtime";
 import { readEpochs } from "./epochs-file.ts";
 import { loadCluster, readJson, shapeError } from "./cluster-file.ts";
-import type { Address, CertificateFiles } from "@narses/gateway";
-import { parseAddress } from "@narses/gateway/internal";
-import { requireKnownParameters } from "@narses/core/internal";
+import { parseAddress, type Address, type CertificateFiles } from "@narses/gateway";
 
 /** `replica.json` is read up to this size. */
 export const REPLICA_FILE_BYTES_MAX: number = 1 << 20;

@@ -1,6 +1,14 @@
 /** Chooses the parameters of a new cluster: a profile, and the caller's values on top of it. */
-import { PARAMETER_DEFAULTS, type EngineName, type Parameters } from "@narses/core";
-import { isAfter, profileNamed, SWITCHES, switchesOf, WINDOW } from "@narses/core/internal";
+import {
+  isAfter,
+  PARAMETER_DEFAULTS,
+  profileNamed,
+  SWITCHES,
+  switchesOf,
+  WINDOW,
+  type EngineName,
+  type Parameters,
+} from "@narses/core";
 
 /** @throws NarsesError CONFIG_INVALID if `NARSES_PROFILE` names no profile. */
 export function newParameters(

@@ -9,8 +9,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Epochs, Membership } from "@narses/client";
-import { NarsesError, traitsOf, view as toView, type BlockStore, type Logger, type View } from "@narses/core";
-import { highest } from "@narses/core/internal";
+import { highest, NarsesError, traitsOf, view as toView, type BlockStore, type Logger, type View } from "@narses/core";
 import { codecOf, viewNoted, type LogRecord, type Mark } from "@narses/runtime";
 import { openBlockStore, openVoteLog, voteLogName, type DataDirectory } from "@narses/storage";
 import { setVoteLogAside } from "./vote-log-aside.ts";

@@ -7,6 +7,7 @@ import {
   InvariantViolation,
   NULL_DIGEST,
   quorums,
+  seal,
   seqNum,
   type ClusterConfig,
   type Digest,
@@ -17,8 +18,8 @@ import {
   type Signed,
   type SignedBody,
   type StableCheckpoint,
+  type Unsealed,
 } from "@narses/core";
-import { seal, type Unsealed } from "@narses/core/internal";
 import type { EpochStart } from "@narses/client";
 import type { Effect, Input, LogRecord, OrderingEngine, Recovered } from "@narses/runtime";
 import { DRY_RUN_STEPS_MAX } from "../limits.ts";

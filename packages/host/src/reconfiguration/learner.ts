@@ -4,11 +4,19 @@
  * the cluster tolerates one fault fewer.
  */
 import { NarsesError, type Logger } from "@narses/core";
-import { ACCESS_DENIED, systemTimers, type Client, type Epochs, type VerifiedSnapshotHead } from "@narses/client";
-import { acceptSnapshotHead, openSnapshot, type OpenSnapshot } from "@narses/client/internal";
+import {
+  acceptSnapshotHead,
+  ACCESS_DENIED,
+  openSnapshot,
+  systemTimers,
+  type Client,
+  type Epochs,
+  type OpenSnapshot,
+  type VerifiedSnapshotHead,
+} from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { treeOf, type SnapshotPage, type StateStaging } from "@narses/storage";
-import { PageOrder } from "@narses/storage/portable/internal";
+import { PageOrder } from "@narses/storage/portable";
 import { LEARN_REST_MS } from "../limits.ts";
 import { stagePages } from "../backup/restore.ts";
 import { pause } from "./pause.ts";

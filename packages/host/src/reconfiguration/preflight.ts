@@ -3,11 +3,16 @@
  * time, so it needs the same approvers as the reconfiguration. They sign a different text, so a replica that sees these
  * signatures cannot use them to order the reconfiguration itself.
  */
-import type { ClusterConfig } from "@narses/core";
-import { approversOf, parseClusterFile, signersOf, type ClusterChange, type Membership } from "@narses/client";
-import { configTextOf } from "@narses/client/internal";
+import { requireKnownParameters, type ClusterConfig } from "@narses/core";
+import {
+  approversOf,
+  configTextOf,
+  parseClusterFile,
+  signersOf,
+  type ClusterChange,
+  type Membership,
+} from "@narses/client";
 import { CallError } from "@narses/runtime";
-import { requireKnownParameters } from "@narses/core/internal";
 
 /** The prefix of the signed text. No valid configuration begins with it. */
 const MARK = "trial of ";

@@ -9,7 +9,7 @@ import * as z from "zod";
 import { appVersionIn, changeSchema, nextEpochOf } from "@narses/execution";
 import { appVersionsOf, type AppVersions, type Clock } from "@narses/runtime";
 import { PREFLIGHT_DIAL_MS } from "../limits.ts";
-import { within } from "./pause.ts";
+import { untilLate } from "./pause.ts";
 import { authorisePreflight, untried } from "./preflight.ts";
 
 /**
@@ -108,7 +108,7 @@ async function dial(
       return [{ replica, problem: connected ? `it answers at ${place}, not at its listed address` : problem }];
     });
   try {
-    await within(
+    await untilLate(
       PREFLIGHT_DIAL_MS,
       signal,
       (late) =>

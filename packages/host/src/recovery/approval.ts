@@ -10,13 +10,13 @@ import {
   fromHex,
   NarsesError,
   originOf,
+  requireKnownParameters,
   toHex,
   type ClusterConfig,
   type Digest,
   type Origin,
   type SigningKey,
 } from "@narses/core";
-import { requireKnownParameters } from "@narses/core/internal";
 import { verifyingKey } from "@narses/crypto";
 import { replaceFile } from "@narses/storage";
 import { DOMAIN } from "@narses/wire";

@@ -7,13 +7,13 @@ import {
   NarsesError,
   NULL_DIGEST,
   seqNum,
-  view,
   traitsOf,
+  unawaited,
+  view,
   type SeqNum,
   type StateMachine,
   type StateStore,
 } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { AbandonedInChain, checkAppVersion, createExecutor, type Executor, type Head } from "@narses/execution";
 import { silentLogger } from "@narses/runtime";

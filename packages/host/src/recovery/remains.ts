@@ -27,7 +27,7 @@ import {
   type SnapshotPage,
   type StateCheckpoint,
 } from "@narses/storage";
-import { pagesOf } from "@narses/storage/portable/internal";
+import { pagesOf } from "@narses/storage/portable";
 import { blockHash } from "@narses/wire";
 import { codecOf, recoveryHorizon, type LogRecord } from "@narses/runtime";
 import type { HomeFiles } from "../home/home.ts";

@@ -5,13 +5,13 @@
  * A repair leaves the stores as those of a replica that has fallen behind. Lost blocks become gaps, which backfill
  * fetches. A state with a lost page goes back to genesis, and state transfer then fetches the pages that differ.
  */
-import { NarsesError, originOf, seqNum, type BlockStore, type StateMachine } from "@narses/core";
-import { START_OVER } from "@narses/core/internal";
+import { NarsesError, originOf, seqNum, START_OVER, type BlockStore, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { codecOf, openHeads, silentLogger } from "@narses/runtime";
 import {
   memoryBlockStore,
   memoryStateStore,
+  openAfterCrash,
   openBlockStore,
   openStateStore,
   salvageBlocks,
@@ -21,7 +21,6 @@ import {
   type AuthenticatedState,
   type DataDirectory,
 } from "@narses/storage";
-import { openAfterCrash } from "@narses/storage/internal";
 import { ResourceStack } from "../start/resource-stack.ts";
 import type { Surroundings } from "../start/surroundings.ts";
 import { damageText, isDamage, NO_PEER } from "./damage-record.ts";

@@ -5,8 +5,13 @@ import { NarsesError, originOf, type Application, type StateMachine } from "@nar
 import { hasher } from "@narses/crypto";
 import { createTransport } from "@narses/network";
 import { codecOf, openHeads, silentLogger as logger, viewIn } from "@narses/runtime";
-import { memoryBlockStore, memoryStateStore, openBlockStore, openStateStore } from "@narses/storage";
-import { peekAtDataDirectory } from "@narses/storage/internal";
+import {
+  memoryBlockStore,
+  memoryStateStore,
+  openBlockStore,
+  openStateStore,
+  peekAtDataDirectory,
+} from "@narses/storage";
 import { checkFileAccess, userOf } from "../home/file-access.ts";
 import { isMember, type ReplicaHome } from "../home/home.ts";
 import { readMark, refuseLostData } from "../home/voted-marker.ts";

@@ -21,8 +21,7 @@ import {
   type InstanceEvents,
   type RunningCore,
 } from "@narses/runtime";
-import { guardDeterminism, nextEpochOf, type GuardOptions } from "@narses/execution";
-import { hasWithdrawn } from "@narses/execution/internal";
+import { guardDeterminism, hasWithdrawn, nextEpochOf, type GuardOptions } from "@narses/execution";
 import { Guests } from "../reconfiguration/guests.ts";
 import { planFilesIn } from "../reconfiguration/mailbox-files.ts";
 import { Mailbox } from "../reconfiguration/mailbox.ts";

@@ -1,6 +1,5 @@
 /** `startReplica`: opens a home directory and runs the replica it describes. */
-import type { ClusterConfig, Digest, ReplicaId, SigningKey } from "@narses/core";
-import { unawaitedLogger } from "@narses/core/internal";
+import { unawaitedLogger, type ClusterConfig, type Digest, type ReplicaId, type SigningKey } from "@narses/core";
 import { connect, type AppClient, type ConnectOptions } from "@narses/client";
 import { createClientTransport } from "@narses/network";
 import { Incidents, pacedLogger, rememberProblems, systemClock, withFields, type Observer } from "@narses/runtime";

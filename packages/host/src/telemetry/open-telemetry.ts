@@ -5,8 +5,7 @@
 import type { Span } from "@opentelemetry/api";
 import type * as Tracing from "@opentelemetry/sdk-trace";
 import type { Sampler, SpanExporter } from "@opentelemetry/sdk-trace";
-import { NarsesError, type OperationSpan, type OperationTracer } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import { NarsesError, unawaited, type OperationSpan, type OperationTracer } from "@narses/core";
 import { exportSettingsOf, type ExportSettings } from "./otel-environment.ts";
 
 /** The options of `openTelemetryTracer`. */

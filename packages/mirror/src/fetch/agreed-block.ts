@@ -3,10 +3,8 @@
  * results nor the state root, and because the keys of an ended epoch can forge one.
  */
 import { setMaxListeners } from "node:events";
-import { checkBlockBytes, systemTimers, type Client, type Epochs } from "@narses/client";
-import { acceptBlock, Signal } from "@narses/client/internal";
-import { NarsesError, type Digest } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import { acceptBlock, checkBlockBytes, Signal, systemTimers, type Client, type Epochs } from "@narses/client";
+import { NarsesError, unawaited, type Digest } from "@narses/core";
 import { fetchBlock, fetchHead } from "./fetch-blocks.ts";
 
 /** A replica that is busy or not connected yet is asked this many times. */

@@ -3,8 +3,14 @@
  * the pages that differ. Verified pages stay staged, so another donor can continue where one has failed.
  */
 import { bytesEqual, NarsesError, type BlockHeader } from "@narses/core";
-import type { AppClient, Timers, VerifiedSnapshotHead } from "@narses/client";
-import { acceptSnapshotHead, openSnapshot, type SnapshotReader } from "@narses/client/internal";
+import {
+  acceptSnapshotHead,
+  openSnapshot,
+  type AppClient,
+  type SnapshotReader,
+  type Timers,
+  type VerifiedSnapshotHead,
+} from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { SNAPSHOT_BUCKETS_MAX, SNAPSHOT_CHUNK_BYTES_MAX } from "@narses/runtime";
 import { treeOf, type AuthenticatedState, type HashTree, type StateStaging } from "@narses/storage/portable";

@@ -5,7 +5,7 @@
  * hold can be released. Further calls then queue up, and the mirror saves nothing until all have finished.
  */
 import type { Timers } from "@narses/client";
-import { isThenable } from "@narses/core/internal";
+import { isThenable } from "@narses/core";
 
 /** A listener holds back a mirror's answers for at most this long, because it may be waiting for one of them. */
 export const MIRROR_HOLD_MS_MAX = 1_000;

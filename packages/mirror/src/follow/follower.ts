@@ -1,7 +1,6 @@
 /** Keeps a mirror's state up to date: it executes the agreed blocks, and installs a snapshot where blocks are gone. */
 import { NarsesError, originOf, toHex, type Application, type BlockHeader, type Logger } from "@narses/core";
-import type { AppClient, Timers } from "@narses/client";
-import { BlockFeed, requestCheckpoint, Signal, type AgreedBlock } from "@narses/client/internal";
+import { BlockFeed, requestCheckpoint, Signal, type AgreedBlock, type AppClient, type Timers } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { CONFIG_KEY } from "@narses/execution";
 import { genesisHeader, openHeads } from "@narses/runtime";

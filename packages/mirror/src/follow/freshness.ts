@@ -4,8 +4,7 @@
  * it began. With Raft and Multi-Paxos only the leader has a mark, which is its read index.
  */
 import { NarsesError, traitsOf } from "@narses/core";
-import type { AppClient, Timers } from "@narses/client";
-import { MARK_CALL, Signal } from "@narses/client/internal";
+import { MARK_CALL, Signal, type AppClient, type Timers } from "@narses/client";
 
 /**
  * A prepared slot may never be decided, and a liar's mark may never be reached. After this long and `MARK_ROUND_TRIPS`,

@@ -1,6 +1,5 @@
 /** Decodes a block only if a listener looks into it. Many listeners only want to know that the state has changed. */
-import type { DecodedBlock } from "@narses/client";
-import { decodeAgreedBlock, withoutCertificate, type AgreedBlock } from "@narses/client/internal";
+import { decodeAgreedBlock, withoutCertificate, type AgreedBlock, type DecodedBlock } from "@narses/client";
 
 const INSPECT = Symbol.for("nodejs.util.inspect.custom");
 /** What a queued call of a listener counts, apart from the content of its block. */

@@ -2,6 +2,7 @@
 import {
   hasOwnStateRoot,
   NarsesError,
+  requireKnownParameters,
   seqNum,
   view,
   type Application,
@@ -11,8 +12,7 @@ import {
   type Logger,
   type QueryContext,
 } from "@narses/core";
-import type { Epochs, Membership } from "@narses/client";
-import type { AgreedBlock } from "@narses/client/internal";
+import type { AgreedBlock, Epochs, Membership } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import {
   AbandonedInChain,
@@ -26,7 +26,6 @@ import {
 } from "@narses/execution";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { blockHash } from "@narses/wire";
-import { requireKnownParameters } from "@narses/core/internal";
 import { HeldStates } from "./held-states.ts";
 import type { Mirror } from "./mirror-api.ts";
 

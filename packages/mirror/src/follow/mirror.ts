@@ -1,7 +1,14 @@
 /** A mirror on ports. It opens no files or sockets, so the simulator runs the same code as a real process. */
 import { NarsesError, type Application, type Logger, type QueryContext } from "@narses/core";
-import type { AppClient, LiveAnswer, SubmitOptions, Submitted, Timers } from "@narses/client";
-import { Signal, LiveAnswers } from "@narses/client/internal";
+import {
+  LiveAnswers,
+  Signal,
+  type AppClient,
+  type LiveAnswer,
+  type SubmitOptions,
+  type Submitted,
+  type Timers,
+} from "@narses/client";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { Deliveries, MIRROR_HOLD_MS_MAX, type ListenerScope } from "./deliveries.ts";
 import { Follower } from "./follower.ts";

@@ -1,12 +1,10 @@
 /** Opens a mirror's directory, and starts the mirror on a connected client. */
 import { AsyncLocalStorage } from "node:async_hooks";
-import { NarsesError, type Application, type Logger } from "@narses/core";
-import { unawaitedLogger } from "@narses/core/internal";
+import { NarsesError, unawaitedLogger, type Application, type Logger } from "@narses/core";
 import { systemTimers, type AppClient } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { silentLogger } from "@narses/runtime";
-import { CACHE_BYTES_MIN, memoryStateStore, type AuthenticatedState } from "@narses/storage";
-import { openStateCopy } from "@narses/storage/internal";
+import { CACHE_BYTES_MIN, memoryStateStore, openStateCopy, type AuthenticatedState } from "@narses/storage";
 import type { TimeLimit } from "../live/answerer.ts";
 import type { Mirror, MirrorListeners } from "./mirror-api.ts";
 import { RunningMirror } from "./mirror.ts";

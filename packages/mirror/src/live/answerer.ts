@@ -8,11 +8,9 @@ import {
   type QueryContext,
   type Caller,
 } from "@narses/core";
-import type { Epochs, Timers } from "@narses/client";
-import { explainDenial, type Asker } from "@narses/client/internal";
+import { explainDenial, type Asker, type Epochs, type Timers } from "@narses/client";
 import { hasher } from "@narses/crypto";
-import { appVersionIn, meterFor, RESULT_BYTES_MAX, runQuery } from "@narses/execution";
-import { partyIn } from "@narses/execution/internal";
+import { appVersionIn, meterFor, partyIn, RESULT_BYTES_MAX, runQuery } from "@narses/execution";
 import { silentLogger } from "@narses/runtime";
 import { clientIdOf, decodeResult, encodePayload, encodeResult } from "@narses/wire";
 import type { LocalChain } from "../follow/local-chain.ts";

@@ -1,7 +1,6 @@
 /** The live questions of one reader. A block only marks them, and they run when the reader can take new answers. */
 import { toHex } from "@narses/core";
-import type { Timers } from "@narses/client";
-import type { LiveChange, LiveRequest, LiveUpdate } from "@narses/client/internal";
+import type { LiveChange, LiveRequest, LiveUpdate, Timers } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { clientIdOf } from "@narses/wire";
 import { OUT_OF_TIME, refusal, type Answerer, ENDED_MS } from "./answerer.ts";

@@ -1,6 +1,6 @@
 /** Notes what a handler reads, so that it needs to run again only when a block touches that. */
 import { compareUtf8, keyBounds, type KeyRange, type OrderedReader, keysOfStore } from "@narses/core";
-import { APP_KEY_BYTES_MAX } from "@narses/execution/internal";
+import { APP_KEY_BYTES_MAX } from "@narses/execution";
 
 /** These names stand for more than one key. No key of an application has a lone surrogate, so none equals them. */
 export const EVERY_BLOCK = "\ud800block";

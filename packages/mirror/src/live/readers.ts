@@ -8,7 +8,7 @@ import {
   type LiveChange,
   type LiveStream,
   type LiveUpdate,
-} from "@narses/client/internal";
+} from "@narses/client";
 import { APP_STATE_PREFIX } from "@narses/wire";
 import { EMPTY_OPERATION } from "../follow/freshness.ts";
 import type { Mirror } from "../follow/mirror-api.ts";

@@ -4,8 +4,7 @@
  */
 import { mkdirSync, readdirSync } from "node:fs";
 import { NarsesError, view, type Block, type ClusterConfig, type StateMachine } from "@narses/core";
-import { Epochs, verifySnapshotHead, type Membership } from "@narses/client";
-import type { OperationPlace } from "@narses/client/internal";
+import { Epochs, verifySnapshotHead, type Membership, type OperationPlace } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { AbandonedInChain, checkAppVersion, createExecutor, type Executor, type Head } from "@narses/execution";
 import { openHeads, silentLogger as logger } from "@narses/runtime";
@@ -13,10 +12,10 @@ import {
   memoryBlockStore,
   memoryStateStore,
   openStateStore,
+  snapshotInMemory,
   type AuthenticatedState,
   type StateOptions,
 } from "@narses/storage";
-import { snapshotInMemory } from "@narses/storage/internal";
 import { blockHash } from "@narses/wire";
 import { requireSame } from "./difference.ts";
 

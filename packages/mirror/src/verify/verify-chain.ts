@@ -2,8 +2,7 @@
  * Verifies a whole chain offline: hashes, roots, commit certificates, client signatures, and the execution of every
  * operation.
  */
-import { verifyBlockChain, type VerifiedBlock } from "@narses/client";
-import type { OperationPlace } from "@narses/client/internal";
+import { verifyBlockChain, type OperationPlace, type VerifiedBlock } from "@narses/client";
 import {
   NarsesError,
   NULL_DIGEST,

@@ -2,7 +2,7 @@
  * Holds frames in order, in about as much memory as they take on the wire. An array costs some 200 bytes beyond its
  * content, so the small frames of a long list are packed together. A short list copies nothing.
  */
-import { ownBytes } from "@narses/core/internal";
+import { ownBytes } from "@narses/core";
 
 const GROUP_FRAMES = 256;
 /** A frame of this size is not packed, so that the queues of several peers can share it. */

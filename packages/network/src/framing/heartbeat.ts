@@ -10,8 +10,7 @@
  * A process of release 0.1 drops the connection if it receives a heartbeat other than an empty frame. A process that
  * understands heartbeats signals this in its instance id, which release 0.1 only compares for equality.
  */
-import { fromHex, toHex } from "@narses/core";
-import { RELEASES } from "@narses/core/internal";
+import { fromHex, RELEASES, toHex } from "@narses/core";
 import { INSTANCE_BYTES } from "./hello.ts";
 import {
   ADDRESS_BYTES_MAX,

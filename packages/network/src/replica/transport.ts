@@ -7,13 +7,14 @@ import {
   NarsesError,
   REPLICAS_MAX,
   toHex,
+  unawaited,
+  unawaitedLogger,
   type ClusterConfig,
   type Digest,
   type Logger,
   type ReplicaId,
   type TransportHandlers,
 } from "@narses/core";
-import { unawaited, unawaitedLogger } from "@narses/core/internal";
 import { ignore, shielded } from "../connections/describe.ts";
 import {
   decodeHeartbeat,

@@ -6,16 +6,17 @@
  * - A leader resigns when it no longer hears from a quorum (`lead.ts`).
  */
 import {
+  highest,
+  PROMISE_BYTES_MAX,
+  seqNum,
+  view,
   type PaxosMessage,
   type PaxosVote,
   type Prepare,
   type Promised,
   type ReplicaId,
-  seqNum,
-  view,
   type View,
 } from "@narses/core";
-import { highest, PROMISE_BYTES_MAX } from "@narses/core/internal";
 import { hearsLeader } from "@narses/crash";
 import { ballotAbove } from "../proposer.ts";
 import { offerAsCandidate } from "./checkpoint.ts";

@@ -4,8 +4,7 @@
  * it, the leader sends that again.
  */
 import { type Accepted, type PaxosMessage, type PaxosVote, type Proposal, type ReplicaId, seqNum } from "@narses/core";
-import { beginHeartbeat, heartbeatTicks } from "@narses/crash";
-import { hasRoom, messageBytes, noteAcknowledged, noteSent } from "@narses/crash/internal";
+import { beginHeartbeat, hasRoom, heartbeatTicks, messageBytes, noteAcknowledged, noteSent } from "@narses/crash";
 import { MARKS_MAX, PROPOSALS_IN_FLIGHT_MAX } from "../limits.ts";
 import { next, part, votesAfter } from "./log.ts";
 import { isDecided, votersWho } from "./quorum.ts";

@@ -1,7 +1,6 @@
 /** Forwards waiting requests to the leader or, at the leader, proposes them. It runs in every step. */
 import type { Batch } from "@narses/core";
-import { considerRequests, handedOn, startQueue } from "@narses/crash";
-import { batchBytes } from "@narses/crash/internal";
+import { batchBytes, considerRequests, handedOn, startQueue } from "@narses/crash";
 import { next, put, votesAfter } from "./log.ts";
 import { post, type Replica, stableSeq } from "./state.ts";
 

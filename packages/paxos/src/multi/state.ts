@@ -17,8 +17,7 @@ import {
   type Stored,
   type View,
 } from "@narses/core";
-import type { CrashPeer, CrashReplica } from "@narses/crash";
-import { newWindow, type SendWindow } from "@narses/crash/internal";
+import { newWindow, type CrashPeer, type CrashReplica, type SendWindow } from "@narses/crash";
 import type { Log } from "./log.ts";
 
 /** The sizes of the two quorums. */

@@ -9,8 +9,7 @@
  * pre-prepare.ts checks the watermarks, timestamps.ts the timestamp, and the runtime each bundle. No backup can tell whether a
  * primary knew that a bundle had executed, so execution makes such a bundle cheap instead.
  */
-import type { Batch, SeqNum } from "@narses/core";
-import { fitsSlot, hasVersion2 } from "@narses/core/internal";
+import { fitsSlot, hasVersion2, type Batch, type SeqNum } from "@narses/core";
 import { isPriorityRequest } from "./priority-requests.ts";
 import { isDueAt } from "./application-timers.ts";
 import type { Replica } from "../state/state.ts";

@@ -4,9 +4,7 @@
  *
  * A backup delays its PREPARE for a slot whose worst case would not finish in time. A delayed vote is always safe.
  */
-import type { SeqNum } from "@narses/core";
-import { seqNum, TICK_MS } from "@narses/core";
-import { hasVersion2 } from "@narses/core/internal";
+import { hasVersion2, seqNum, TICK_MS, type SeqNum } from "@narses/core";
 import type { Replica } from "../state/state.ts";
 import { scaled } from "../state/synchroniser.ts";
 import { hasTerms, termTicks } from "../state/term-length.ts";

@@ -2,9 +2,17 @@
  * Creates the state of a replica, either fresh or from the vote log after a crash. A recovered replica must never
  * contradict a message that it sent before.
  */
-import type { EngineConfig, EngineTools, LogRecord, Recovered, View } from "@narses/core";
-import { assert, replicaId, seqNum } from "@narses/core";
-import { highest } from "@narses/core/internal";
+import {
+  assert,
+  highest,
+  replicaId,
+  seqNum,
+  type EngineConfig,
+  type EngineTools,
+  type LogRecord,
+  type Recovered,
+  type View,
+} from "@narses/core";
 import { baseOf } from "../state/epoch.ts";
 import { restoreMemory, startMemory } from "./amnesia.ts";
 import { resendOwnMessages } from "./resend.ts";

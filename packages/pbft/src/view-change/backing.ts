@@ -4,18 +4,19 @@
  * A report proves nothing, so the new primary uses only reports that it can back. Every correct replica supplies what
  * backs its own report. A liar's report is simply left out, and delays nothing.
  */
-import type {
-  NewView,
-  PeerMessage,
-  PreparedCertificate,
-  Rejection,
-  SeqNum,
-  Signed,
-  View,
-  ViewChange,
+import {
+  primaryOf,
+  rejection,
+  reportOf,
+  type NewView,
+  type PeerMessage,
+  type PreparedCertificate,
+  type Rejection,
+  type SeqNum,
+  type Signed,
+  type View,
+  type ViewChange,
 } from "@narses/core";
-import { primaryOf, rejection } from "@narses/core";
-import { reportOf } from "@narses/core/internal";
 import { checkPrepared } from "../state/certificate.ts";
 import { bestCertificates, highestDone } from "./selection.ts";
 import { isCompact, n, type Replica } from "../state/state.ts";

@@ -1,7 +1,15 @@
 /** Builds, checks and installs the NEW-VIEW. selection.ts explains V and O, and Q is the size of a quorum. */
-import type { NewView, PrePrepare, ReplicaId, Signed } from "@narses/core";
-import { assert, primaryOf, seqNum, view as toView } from "@narses/core";
-import { highest } from "@narses/core/internal";
+import {
+  assert,
+  highest,
+  primaryOf,
+  seqNum,
+  view as toView,
+  type NewView,
+  type PrePrepare,
+  type ReplicaId,
+  type Signed,
+} from "@narses/core";
 import { certificatesFor, checkCarried, isBacked } from "./backing.ts";
 import { onStableProof } from "../checkpoints/checkpoint.ts";
 import { supplyBase } from "../catch-up/decisions.ts";

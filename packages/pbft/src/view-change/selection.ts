@@ -4,9 +4,17 @@
  * As in the paper, V is the set of VIEW-CHANGEs in a NEW-VIEW, and O is the set of its pre-prepares. O covers the slots
  * in (base, max-s]. The base is the highest `done` in V, and corresponds to the paper's min-s.
  */
-import type { Digest, PreparedCertificate, SeqNum, StableCheckpoint, ViewChange } from "@narses/core";
-import { assert, NULL_DIGEST, seqNum } from "@narses/core";
-import { reportOf } from "@narses/core/internal";
+import {
+  assert,
+  NULL_DIGEST,
+  reportOf,
+  seqNum,
+  type Digest,
+  type PreparedCertificate,
+  type SeqNum,
+  type StableCheckpoint,
+  type ViewChange,
+} from "@narses/core";
 import type { Grounds } from "../state/types.ts";
 
 export interface Selection {

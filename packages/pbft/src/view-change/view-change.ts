@@ -1,7 +1,19 @@
 /** Leaves a view that has failed, and collects the other replicas' VIEW-CHANGEs (PBFT §4.4). */
-import type { PreparedCertificate, ReplicaId, Signed, View, ViewChange, ViewChangeCode } from "@narses/core";
-import { assert, bytesEqual, seqNum, view as toView } from "@narses/core";
-import { claimsOf, reportOf, type Report } from "@narses/core/internal";
+import {
+  assert,
+  bytesEqual,
+  claimsOf,
+  reportOf,
+  seqNum,
+  view as toView,
+  type PreparedCertificate,
+  type ReplicaId,
+  type Report,
+  type Signed,
+  type View,
+  type ViewChange,
+  type ViewChangeCode,
+} from "@narses/core";
 import { checkAttachment, lacksCertificates, withCertificates } from "./backing.ts";
 import { checkPrepared, checkStable } from "../state/certificate.ts";
 import { onStableProof } from "../checkpoints/checkpoint.ts";

@@ -1,7 +1,6 @@
 /** Tests how much a primary keeps in flight, and whose bundles it picks. */
 import { expect, test } from "vitest";
-import { type Batch, type Bundle, mintVerified } from "@narses/core";
-import { parametersOf } from "@narses/core/internal";
+import { mintVerified, parametersOf, type Batch, type Bundle } from "@narses/core";
 import { bench, bundle, configOf, WALL_MS } from "../support/helpers.ts";
 import { decisionOf, only, upTo } from "../support/steps.ts";
 

@@ -1,7 +1,6 @@
 /** Tests when a replica relays a large bundle, and what it relays at a rotation. */
 import { describe, expect, test } from "vitest";
-import { type Effect, mintVerified, type Parameters } from "@narses/core";
-import { parametersOf } from "@narses/core/internal";
+import { mintVerified, parametersOf, type Effect, type Parameters } from "@narses/core";
 import {
   batchOf,
   type Bench,

@@ -1,7 +1,6 @@
 /** Tests that a peer's STATUS, which is one network delay old, draws no copies of what is still on its way. */
 import { expect, test } from "vitest";
-import { type Batch, type Effect, seqNum } from "@narses/core";
-import { parametersOf } from "@narses/core/internal";
+import { parametersOf, seqNum, type Batch, type Effect } from "@narses/core";
 import { batchOf, type Bench, complaintOf, prepareSlot, statusOf, committedOf, WALL_MS } from "../support/helpers.ts";
 import { backup, decisionOf, executeTo, only, upTo } from "../support/steps.ts";
 

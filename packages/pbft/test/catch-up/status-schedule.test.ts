@@ -1,7 +1,6 @@
 /** Tests when a replica sends STATUS, and to whom. The interval is 5 ticks, so an idle replica waits for 50. */
 import { describe, expect, test } from "vitest";
-import { type Memory, type Parameters, seqNum, TICK_MS } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
+import { seqNum, TICK_MS, type Memory, type Parameters, type Profile } from "@narses/core";
 import {
   batchOf,
   type Bench,

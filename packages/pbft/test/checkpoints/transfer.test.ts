@@ -4,6 +4,7 @@ import {
   epoch,
   mintVerified,
   NULL_DIGEST,
+  parametersOf,
   quorums,
   replicaId,
   seqNum,
@@ -18,13 +19,13 @@ import {
   type LogRecord,
   type OrderingEngine,
   type PeerMessage,
+  type Profile,
   type Signed,
   type SignedBody,
   type StableCheckpoint,
   type Vote,
   type Votes,
 } from "@narses/core";
-import { parametersOf, type Profile } from "@narses/core/internal";
 import { describe, expect, test } from "vitest";
 import { createEngine } from "../../src/index.ts";
 import { BOTH_FORMS } from "../support/helpers.ts";

@@ -1,7 +1,6 @@
 /** Tests Byzantine replicas that send the messages of a mode which the epoch does not use. The codec reads them all. */
 import { describe, expect, test } from "vitest";
-import type { NewView, PeerMessage, Signed, ViewChange } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
+import type { NewView, PeerMessage, Profile, Signed, ViewChange } from "@narses/core";
 import {
   acts,
   batchOf,

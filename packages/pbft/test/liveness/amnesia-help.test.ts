@@ -1,7 +1,6 @@
 /** Tests for how long a backup changes views on behalf of a peer with amnesia that is still fetching the state. */
 import { expect, test } from "vitest";
-import { seqNum, view } from "@narses/core";
-import { parametersOf } from "@narses/core/internal";
+import { parametersOf, seqNum, view } from "@narses/core";
 import { type Bench, statusOf, WALL_MS } from "../support/helpers.ts";
 import { backup, enter, stabilise } from "../support/steps.ts";
 

@@ -1,7 +1,6 @@
 /** Tests the terms of the primaries on a cluster of engines, with the default timeouts. */
 import { describe, expect, test } from "vitest";
-import { type Bundle, type Input, type Parameters, replicaId } from "@narses/core";
-import { parametersOf } from "@narses/core/internal";
+import { parametersOf, replicaId, type Bundle, type Input, type Parameters } from "@narses/core";
 import { bundle, complaintOf, decideSlot, EPOCH, makeBatch, WALL_MS } from "../support/helpers.ts";
 import { type Delay, Net } from "../support/net.ts";
 import { backup, enter, upTo } from "../support/steps.ts";

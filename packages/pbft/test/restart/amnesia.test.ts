@@ -11,10 +11,10 @@ import {
   type LogRecord,
   type Memory,
   type PeerMessage,
+  type Profile,
   type Recalled,
   type StableCheckpoint,
 } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
 import { describe, expect, test } from "vitest";
 import {
   batchOf,

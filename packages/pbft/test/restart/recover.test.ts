@@ -1,16 +1,16 @@
 /** Tests recovery from the vote log. A replica never contradicts a message that it may have sent. */
 import { describe, expect, test } from "vitest";
 import {
+  seqNum,
+  view,
   type Effect,
   type LogRecord,
   type PreparedCertificate,
   type PrePrepare,
+  type Profile,
   type Recovered,
-  seqNum,
   type Signed,
-  view,
 } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
 import { freshReplica } from "../../src/restart/recover.ts";
 import {
   acts,

@@ -7,23 +7,26 @@
  * others obey the rule themselves, so nothing above the last slot is ever certified.
  */
 import { isDeepStrictEqual } from "node:util";
-import type {
-  Batch,
-  Effect,
-  EngineConfig,
-  Input,
-  LogRecord,
-  OrderingEngine,
-  OwnMessage,
-  PeerMessage,
-  Recovered,
-  SeqNum,
-  Signed,
-  SignedBody,
-  StableCheckpoint,
+import {
+  mintVerified,
+  replicaId,
+  seqNum,
+  view,
+  type Batch,
+  type Effect,
+  type EngineConfig,
+  type Input,
+  type LogRecord,
+  type OrderingEngine,
+  type OwnMessage,
+  type PeerMessage,
+  type Profile,
+  type Recovered,
+  type SeqNum,
+  type Signed,
+  type SignedBody,
+  type StableCheckpoint,
 } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
-import { mintVerified, replicaId, seqNum, view } from "@narses/core";
 import { mutantsOf, type Edit } from "../../../crash/test/mutant.ts";
 import {
   batchOf,

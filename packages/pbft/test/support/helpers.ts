@@ -4,6 +4,18 @@
  */
 import { createHash } from "node:crypto";
 import {
+  claimsOf,
+  compactContents,
+  epoch,
+  faultsTolerated,
+  mintVerified,
+  parametersOf,
+  primaryOf,
+  quorums,
+  replicaId,
+  requestId,
+  seqNum,
+  view,
   type Batch,
   type Bundle,
   type Checkpoint,
@@ -14,11 +26,8 @@ import {
   type EngineConfig,
   type EngineStatus,
   type EngineTools,
-  epoch,
-  faultsTolerated,
   type Input,
   type LogRecord,
-  mintVerified,
   type NewView,
   type OrderingEngine,
   type OwnMessage,
@@ -26,24 +35,18 @@ import {
   type PeerMessage,
   type PreparedCertificate,
   type PrePrepare,
-  primaryOf,
-  quorums,
+  type Profile,
   type Recovered,
   type ReplicaId,
-  replicaId,
-  requestId,
-  seqNum,
   type Signed,
   type SignedBody,
   type StableCheckpoint,
   type Status,
-  view,
   type ViewChange,
   type Vote,
   type VoteRef,
   type Votes,
 } from "@narses/core";
-import { claimsOf, compactContents, parametersOf, type Profile } from "@narses/core/internal";
 import { createEngine, selectProposals } from "../../src/index.ts";
 
 export const EPOCH = epoch(0);

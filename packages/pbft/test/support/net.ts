@@ -3,26 +3,28 @@
  * decides how long each message takes or whether it is lost, which replicas are down, and what a faulty replica sends.
  */
 import {
+  claimsOf,
+  compactContents,
+  mintVerified,
+  receiversOfVotes,
+  replicaId,
   type Effect,
-  type Input,
   type EngineConfig,
   type EngineStatus,
+  type Input,
   type Memory,
-  mintVerified,
   type OrderingEngine,
   type OwnMessage,
   type Parameters,
   type PeerMessage,
+  type Profile,
   type ReplicaId,
-  receiversOfVotes,
-  replicaId,
   type SeqNum,
   type Signed,
   type SignedBody,
   type StableCheckpoint,
   type View,
 } from "@narses/core";
-import { claimsOf, compactContents, type Profile } from "@narses/core/internal";
 import { createEngine } from "../../src/index.ts";
 import { bundle, digestOf, EPOCH, recoveredOf, rootOf, tools, under, WALL_MS } from "./helpers.ts";
 

@@ -1,6 +1,6 @@
 /** Finds the two chains of a sketch's fork, in the replicas' decisions and in the blocks that their messages hold. */
-import type { SketchMessage } from "@narses/core/internal";
-import type { SketchNode, SketchStage } from "@narses/scenarios/internal";
+import type { SketchMessage } from "@narses/core";
+import type { SketchNode, SketchStage } from "@narses/scenarios";
 import type { ChainBlock, Chains, Side } from "./frame.ts";
 
 type Log = SketchNode["log"];

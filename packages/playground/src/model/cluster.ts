@@ -1,7 +1,6 @@
 /** Defines what a run needs to know about a protocol, and the faults that the reader can cause. */
 import { type EngineStatus, TICK_MS } from "@narses/core";
-import type { Scenario } from "@narses/scenarios";
-import { CLIENT, type Flight, type Request, type Stage } from "@narses/scenarios/internal";
+import { CLIENT, type Flight, type Request, type Scenario, type Stage } from "@narses/scenarios";
 import type { Chains, Content, LogEntry, Side, Wait } from "./frame.ts";
 
 export class Faults {

@@ -1,5 +1,5 @@
 /** Two tours about a request that one replica has prepared, and that loses its slot all the same. */
-import { PbftStage, type PbftTraffic } from "@narses/scenarios/internal";
+import { PbftStage, type PbftTraffic } from "@narses/scenarios";
 import type { Cluster, Setup } from "./cluster.ts";
 import { pbftCluster } from "./pbft.ts";
 

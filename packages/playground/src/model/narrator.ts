@@ -1,5 +1,5 @@
 /** Puts the steps of a run into sentences. They come from what the engines did, so they hold in any run. */
-import { CLIENT } from "@narses/scenarios/internal";
+import { CLIENT } from "@narses/scenarios";
 import type { Cluster } from "./cluster.ts";
 import { groupBy } from "./findings.ts";
 import type { LogEntry, Message, Replica, Scene } from "./frame.ts";

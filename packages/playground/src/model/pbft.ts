@@ -10,7 +10,7 @@ import {
   rivalBatch,
   rivalDigest,
   signStatement,
-} from "@narses/scenarios/internal";
+} from "@narses/scenarios";
 import { type Cluster, describeTimer, Faults, requestContent } from "./cluster.ts";
 import type { Content, LogEntry, Wait } from "./frame.ts";
 

@@ -8,7 +8,7 @@ import {
   type RaftStage,
   type RaftTraffic,
   rivalBatch,
-} from "@narses/scenarios/internal";
+} from "@narses/scenarios";
 import { type Cluster, describeTimer, Faults, requestContent } from "./cluster.ts";
 import type { Content, LogEntry, Wait } from "./frame.ts";
 

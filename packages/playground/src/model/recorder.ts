@@ -1,5 +1,5 @@
 /** Watches a stage and cuts what happens into frames. The copies of one broadcast share a frame. */
-import { CLIENT, type Flight, type StageEvent } from "@narses/scenarios/internal";
+import { CLIENT, type Flight, type StageEvent } from "@narses/scenarios";
 import type { Cluster } from "./cluster.ts";
 import { conflictsIn, forkIn, groupBy, type SentProposal } from "./findings.ts";
 import type { Frame, Message, Replica, Scene } from "./frame.ts";

@@ -1,6 +1,6 @@
 /** Applies the reader's moves to a cluster. The engines are pure, so the same moves always give the same frames. */
 import { digest, InvariantViolation } from "@narses/core";
-import { CLIENT_REQUESTS, type Flight, nameOf, type Request } from "@narses/scenarios/internal";
+import { CLIENT_REQUESTS, type Flight, nameOf, type Request } from "@narses/scenarios";
 import type { Cluster, Opening, Setup } from "./cluster.ts";
 import type { Frame } from "./frame.ts";
 import {

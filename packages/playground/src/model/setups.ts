@@ -1,8 +1,7 @@
 /** Lists the ways in which a run begins. A tour runs the code of a story, and quotes that story's paragraphs. */
 import { assert, quorums } from "@narses/core";
-import type { Part, Scenario } from "@narses/scenarios";
-import * as stories from "@narses/scenarios/internal";
-import { elected, PbftStage } from "@narses/scenarios/internal";
+import { elected, PbftStage, type Part, type Scenario } from "@narses/scenarios";
+import * as stories from "@narses/scenarios";
 import type { Cluster, Opening, Setup } from "./cluster.ts";
 import { HIGHEST_VIEW, WHY_COMMIT } from "./commit-tours.ts";
 import { pbftCluster } from "./pbft.ts";

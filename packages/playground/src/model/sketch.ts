@@ -1,6 +1,6 @@
 /** Presents the fork of a sketch as a tour. */
-import type { Sketch, SketchMessage } from "@narses/core/internal";
-import { type Flight, SketchStage, type Trace } from "@narses/scenarios/internal";
+import type { Sketch, SketchMessage } from "@narses/core";
+import { type Flight, SketchStage, type Trace } from "@narses/scenarios";
 import { chainsOf } from "./chains.ts";
 import { type Cluster, Faults, type Setup } from "./cluster.ts";
 import type { Content } from "./frame.ts";

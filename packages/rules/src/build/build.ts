@@ -3,10 +3,9 @@ import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, statSync
 import { SourceMap, type SourceMapPayload } from "node:module";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
-import { toHex, versionOf, type Application } from "@narses/core";
-import { CommandError, EXIT, rulesFileName } from "@narses/core/internal";
+import { CommandError, EXIT, rulesFileName, toHex, versionOf, type Application } from "@narses/core";
 import { sha256 } from "@narses/crypto";
-import { isolated, noteWhileLoading, UNKNOWN } from "@narses/execution/internal";
+import { isolated, noteWhileLoading, UNKNOWN } from "@narses/execution";
 import { evaluatorOf } from "../evaluate.ts";
 import { withFixedMath, withMathOfNode } from "./arithmetic.ts";
 import { bundleRules, refusal, type Bundle } from "./bundle.ts";

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { basename, dirname, extname } from "node:path";
-import { CommandError, EXIT } from "@narses/core/internal";
+import { CommandError, EXIT } from "@narses/core";
 import type { BuildFailure, Loader, Message, OnLoadResult, OnResolveArgs, OnResolveResult, PluginBuild } from "esbuild";
 import { FROM_NARSES, FROM_NODE } from "../provided.ts";
 import { sourceAt, type Source } from "./names.ts";

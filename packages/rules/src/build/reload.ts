@@ -1,7 +1,7 @@
 /** Makes new instances of a module that has no rules file. Node itself loads each module only once. */
 import { realpathSync } from "node:fs";
 import type { Application } from "@narses/core";
-import { withOwnGlobals } from "@narses/execution/internal";
+import { withOwnGlobals } from "@narses/execution";
 import { evaluatorOf } from "../evaluate.ts";
 import { withMathOfNode } from "./arithmetic.ts";
 import { bundleRules } from "./bundle.ts";

@@ -4,10 +4,8 @@
  * An answer stays valid while the values that `partyOf` has read stay the same. Most lookups therefore run no code of the
  * application, which would need the costly time limit.
  */
-import { bytesEqual, fromHex, type StateReader } from "@narses/core";
-import { rulesAt } from "@narses/core/internal";
-import { appVersionIn, type Executor } from "@narses/execution";
-import { partyIn, type PartyVerdict } from "@narses/execution/internal";
+import { bytesEqual, fromHex, rulesAt, type StateReader } from "@narses/core";
+import { appVersionIn, partyIn, type Executor, type PartyVerdict } from "@narses/execution";
 import { PARTY_KEYS_MAX, PARTY_MS_MAX, PARTY_PAUSE_MS } from "../limits.ts";
 import type { ReplicaParts } from "../parts.ts";
 import type { Supervisor } from "../supervision/supervisor.ts";

@@ -1,5 +1,5 @@
 import type { FailedTimer } from "@narses/execution";
-import { adviceOn } from "@narses/core/internal";
+import { adviceOn } from "@narses/core";
 
 /** The id and the message may hold a user's text, so they are quoted. */
 export const failedTimerText = ({ id, seq, code, message }: FailedTimer): string =>

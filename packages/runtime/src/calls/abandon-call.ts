@@ -1,6 +1,6 @@
 /** Answers the control call `abandon`, which shows where the replica is stuck, and takes a signed decision. */
 import * as z from "zod";
-import type { AbandonAnswer } from "@narses/client/internal";
+import type { AbandonAnswer } from "@narses/client";
 import type { Executor } from "@narses/execution";
 import type { Execution } from "../loop/execution-queue.ts";
 import type { Supervisor } from "../supervision/supervisor.ts";

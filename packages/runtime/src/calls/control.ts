@@ -5,6 +5,7 @@
 import {
   atOnce,
   describeError,
+  isSessionNumber,
   seqNum,
   type BlockStore,
   type ClientId,
@@ -13,20 +14,20 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
-import { isSessionNumber } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { blockHash } from "@narses/wire";
 import * as z from "zod";
-import { AUTHENTICATE_CALL, type Epochs } from "@narses/client";
 import {
   ABANDON_CALL,
   ARCHIVED_CALL,
   ATTEST_CALL,
+  AUTHENTICATE_CALL,
   FOLLOW_CALL,
   FOLLOW_WAIT_MS_MAX,
   MARK_CALL,
   pageOfLinks,
-} from "@narses/client/internal";
+  type Epochs,
+} from "@narses/client";
 import {
   appVersionIn,
   endLease,

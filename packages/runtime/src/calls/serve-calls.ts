@@ -1,7 +1,6 @@
 /** Serves control calls within their bounds, and only the public ones to connections that may not read. */
 import { describeError, NarsesError, type ClientConnection, type Logger } from "@narses/core";
-import { AUTHENTICATE_CALL, EPOCHS_CALL } from "@narses/client";
-import { FOLLOW_CALL, MARK_CALL } from "@narses/client/internal";
+import { AUTHENTICATE_CALL, EPOCHS_CALL, FOLLOW_CALL, MARK_CALL } from "@narses/client";
 import { decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
 import * as z from "zod";
 import {

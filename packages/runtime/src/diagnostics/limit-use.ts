@@ -1,7 +1,6 @@
 /** Measures how much a cluster has used of each limit that time alone can bring it to. */
 import { changeTo, type Epochs } from "@narses/client";
-import type { ClusterConfig, Notice } from "@narses/core";
-import { SESSION_ANCHORS } from "@narses/core/internal";
+import { SESSION_ANCHORS, type ClusterConfig, type Notice } from "@narses/core";
 
 export type LimitUse = NonNullable<Notice["limit"]>;
 

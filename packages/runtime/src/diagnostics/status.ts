@@ -19,8 +19,7 @@ import {
 } from "@narses/core";
 import type { WaitingPlan } from "../base/waiting-plan.ts";
 import type { PeerState } from "@narses/network";
-import type { Executor } from "@narses/execution";
-import { keyHoldersIn } from "@narses/execution/internal";
+import { keyHoldersIn, type Executor } from "@narses/execution";
 import { appVersionsOf, featuresOf, type AppVersions } from "../features.ts";
 import { WAITING_CLIENTS_SHOWN_MAX } from "../limits.ts";
 import type { OrderingEngine } from "../base/port.ts";

@@ -5,7 +5,7 @@
  * present or former replica.
  */
 import { FRAME_BYTES_MAX, fromHex, type ClientConnection, type Digest } from "@narses/core";
-import { pageOfLinks } from "@narses/client/internal";
+import { pageOfLinks } from "@narses/client";
 import { DOMAIN } from "@narses/wire";
 import * as z from "zod";
 import { CallError } from "../base/call-error.ts";

@@ -5,8 +5,7 @@
  * Any f + 1 peers include a correct one. A replica that they contradict therefore knows of a real fork, and f liars can
  * never make it believe in one. It stays contradicted until a quorum agrees with it, or its state is replaced.
  */
-import type { Digest, Quorums, ReplicaId } from "@narses/core";
-import { FORK_HASHES_MAX, type ForkReport } from "@narses/core/internal";
+import { FORK_HASHES_MAX, type Digest, type ForkReport, type Quorums, type ReplicaId } from "@narses/core";
 import { COMPARED_HASHES_KEPT } from "../limits.ts";
 
 export interface HashReport {

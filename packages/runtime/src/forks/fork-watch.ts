@@ -4,8 +4,7 @@
  * A contradicted replica still votes and executes. Only a certified checkpoint can repair it, and the other side of an
  * even split needs its votes.
  */
-import { seqNum, type Quorums, type ReplicaId, type StateMessage } from "@narses/core";
-import type { ForkReport } from "@narses/core/internal";
+import { seqNum, type ForkReport, type Quorums, type ReplicaId, type StateMessage } from "@narses/core";
 import type { Head } from "@narses/execution";
 import { blockHash } from "@narses/wire";
 import type { Halt } from "../base/halt.ts";

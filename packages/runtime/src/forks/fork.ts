@@ -1,7 +1,6 @@
 /** Describes a fork to operators: its first block, its operation, and the program on each side. */
-import { VERSION, type Block, type Hasher, type StateReader } from "@narses/core";
-import { FORK_RESULTS_MAX } from "@narses/core/internal";
-import { approvalIn } from "@narses/execution/internal";
+import { FORK_RESULTS_MAX, VERSION, type Block, type Hasher, type StateReader } from "@narses/core";
+import { approvalIn } from "@narses/execution";
 import { listed } from "../base/words.ts";
 
 /** A fork that f + 1 peers have shown to a replica. It signs no results meanwhile. */

@@ -4,28 +4,30 @@
  * The decision is local and lenient, because execution decides again from the agreed state. Admission rejects bundles
  * that are already executed, so that nobody can have a bundle ordered twice.
  */
-import type {
-  Bundle,
-  ClientConnection,
-  Operation,
-  Parameters,
-  Rejection,
-  ReplicaId,
-  StateStore,
-  Verified,
+import {
+  fitsSlot,
+  rejection,
+  sessionAnchor,
+  toHex,
+  type Bundle,
+  type ClientConnection,
+  type Operation,
+  type Parameters,
+  type Rejection,
+  type ReplicaId,
+  type StateStore,
+  type Verified,
 } from "@narses/core";
-import { rejection, sessionAnchor, toHex } from "@narses/core";
-import { fitsSlot } from "@narses/core/internal";
 import {
   allExecuted,
   DecodedSessions,
   findSession,
+  needsParty,
   readReply,
   type KeptReply,
   type SessionAccess,
   type SessionName,
 } from "@narses/execution";
-import { needsParty } from "@narses/execution/internal";
 import type { Parties, Standing } from "../access/parties.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import { count, type Counters } from "../telemetry/counters.ts";

@@ -4,8 +4,7 @@
  *
  * Records about views and checkpoints are pinned. Truncation replaces them with the latest record of each kind.
  */
-import { recordSeq, view as toView, type SeqNum, type View, type VoteLog } from "@narses/core";
-import { highest } from "@narses/core/internal";
+import { highest, recordSeq, view as toView, type SeqNum, type View, type VoteLog } from "@narses/core";
 import type { Codec, Effect, LogRecord } from "../base/port.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import { viewNoted } from "./noted-view.ts";

@@ -14,14 +14,15 @@
  */
 import {
   assertNever,
+  isOutgoing,
   type Evidence,
   type Logger,
+  type OutgoingEffect,
   type ReadAt,
   type ReplicaId,
   type StableCheckpoint,
   type View,
 } from "@narses/core";
-import { isOutgoing, type OutgoingEffect } from "@narses/core/internal";
 import type { Effect, Input, OrderingEngine } from "../base/port.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import type { Decisions } from "./decisions.ts";

@@ -5,16 +5,20 @@
  * messages go back to the engine, which counts them only from then on.
  */
 import {
+  inSendingOrder,
   isStateMessage,
   NarsesError,
   replicaId,
+  seal,
   type Bundle,
   type EngineConfig,
   type Logger,
+  type OutgoingEffect,
   type ReplicaId,
   type Signer,
+  type Unsealed,
+  type VoteFrame,
 } from "@narses/core";
-import { inSendingOrder, seal, type OutgoingEffect, type Unsealed, type VoteFrame } from "@narses/core/internal";
 import type { Codec, Input, ReplicaMessage, ReplicaTransport } from "../base/port.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import { ANSWER_BURST_BYTES, ANSWER_BYTES_PER_TICK } from "../limits.ts";

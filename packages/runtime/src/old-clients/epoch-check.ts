@@ -6,8 +6,16 @@
  * The refusal is not one that clients take as final. A faulty replica could still order the signed bundle, and a
  * client that has been promised otherwise would then execute its operation twice.
  */
-import { NULL_DIGEST, TICK_MS, type ClientConnection, type ClientMessage } from "@narses/core";
-import { isAfter, releaseNeededBy, RELEASES, type Release } from "@narses/core/internal";
+import {
+  isAfter,
+  NULL_DIGEST,
+  releaseNeededBy,
+  RELEASES,
+  TICK_MS,
+  type ClientConnection,
+  type ClientMessage,
+  type Release,
+} from "@narses/core";
 import { EPOCHS_CALL, type Epochs } from "@narses/client";
 import { decodePayload } from "@narses/wire";
 import type { Replies } from "../replies/replies.ts";

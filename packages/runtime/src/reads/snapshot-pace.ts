@@ -1,6 +1,5 @@
 /** Bounds the bytes and the time that a replica spends on snapshots, however many requests arrive at once. */
-import type { StateCheckpoint } from "@narses/storage/portable";
-import { readPage, type PageId } from "@narses/storage/portable/internal";
+import { readPage, type PageId, type StateCheckpoint } from "@narses/storage/portable";
 import type { Scheduler } from "../base/scheduler.ts";
 import { createStallTolerantShare, type TimeShare } from "../base/time-share.ts";
 import { CALL_DEBT_MS_MAX, SNAPSHOT_BUSY_SHARE, SNAPSHOT_BYTES_PER_SECOND_MAX, SNAPSHOT_SLICE_MS } from "../limits.ts";

@@ -1,7 +1,6 @@
 /** Gathers the pages for one answer to a snapshot client. Every answer fits the transport. */
 import { hasher } from "@narses/crypto";
-import type { StateCheckpoint } from "@narses/storage/portable";
-import { referencesIn, type PageId } from "@narses/storage/portable/internal";
+import { referencesIn, type PageId, type StateCheckpoint } from "@narses/storage/portable";
 import { SNAPSHOT_ANSWER_BYTES_MAX, SNAPSHOT_CHUNK_BYTES_MAX, SNAPSHOT_READS_MAX } from "../limits.ts";
 import type { SnapshotPace } from "./snapshot-pace.ts";
 

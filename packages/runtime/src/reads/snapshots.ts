@@ -4,8 +4,7 @@
  * The clients share one rate and one share of time, so that voting goes on. A client need not trust the replica,
  * because it verifies everything against the certificate.
  */
-import type { ClientConnection, SnapshotHead } from "@narses/core";
-import { SUBPAGE_NAME } from "@narses/core/internal";
+import { SUBPAGE_NAME, type ClientConnection, type SnapshotHead } from "@narses/core";
 import { tableEntries, type StateCheckpoint } from "@narses/storage/portable";
 import * as z from "zod";
 import {

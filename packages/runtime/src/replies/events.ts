@@ -6,8 +6,7 @@
  * are read from their blocks, so a subscriber can resume where it stopped.
  */
 import { encodePayload, eventsOf } from "@narses/wire";
-import { seqNum, type Block, type BlockStore, type Hasher } from "@narses/core";
-import { HELD_ENTRY_BYTES, ownBytes } from "@narses/core/internal";
+import { HELD_ENTRY_BYTES, ownBytes, seqNum, type Block, type BlockStore, type Hasher } from "@narses/core";
 import {
   EVENT_SLOTS_PER_ANSWER_MAX,
   EVENT_WAITS_MAX,

@@ -4,8 +4,7 @@
  * no memory.
  */
 import { seqNum, type Block, type BlockStore, type Digest, type Hasher } from "@narses/core";
-import type { FollowAnswer, FollowQuestion } from "@narses/client/internal";
-import { FOLLOW_BLOCKS_MAX } from "@narses/client/internal";
+import { FOLLOW_BLOCKS_MAX, type FollowAnswer, type FollowQuestion } from "@narses/client";
 import type { ExecutedSlot } from "@narses/execution";
 import { blockHash } from "@narses/wire";
 import type { Codec } from "../base/port.ts";

@@ -4,6 +4,7 @@
  */
 import {
   describeError,
+  HELD_ENTRY_BYTES,
   type BlockStore,
   type Bundle,
   type ClientConnection,
@@ -19,7 +20,6 @@ import {
   type Signer,
   type View,
 } from "@narses/core";
-import { HELD_ENTRY_BYTES } from "@narses/core/internal";
 import { merkleTree, type MerkleTree } from "@narses/crypto";
 import { blockHash, resultLeaves } from "@narses/wire";
 import type { ExecutedSlot, KeptReply } from "@narses/execution";

@@ -9,7 +9,10 @@ import {
   NULL_DIGEST,
   oldestVersionOf,
   originOf,
+  rulesAt,
+  rulesFolderOf,
   seqNum,
+  START_OVER,
   toHex,
   type BlockHeader,
   type BlockStore,
@@ -22,7 +25,6 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
-import { rulesAt, rulesFolderOf, START_OVER } from "@narses/core/internal";
 import type { Epochs } from "@narses/client";
 import { merkleRoot } from "@narses/crypto";
 import type { AuthenticatedState } from "@narses/storage";

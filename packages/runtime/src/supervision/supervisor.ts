@@ -19,7 +19,6 @@ import {
   type SeqNum,
   type SigningKey,
 } from "@narses/core";
-import { signChange, type ClusterChange } from "@narses/client";
 import {
   abandons,
   acceptanceOf,
@@ -30,10 +29,12 @@ import {
   parseAbandonment,
   placeText,
   pledgeOf,
+  signChange,
   type AbandonAnswer,
   type AbandonRequest,
+  type ClusterChange,
   type OperationPlace,
-} from "@narses/client/internal";
+} from "@narses/client";
 import { ABANDONED, type Intercept, type RunningOperation } from "@narses/execution";
 import { CallError } from "../base/call-error.ts";
 import { seconds } from "../base/words.ts";

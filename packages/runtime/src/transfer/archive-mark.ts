@@ -1,6 +1,6 @@
 /** Tracks the last block that the archive named in `keepBlocks` has reported. Later blocks must not be pruned. */
 import { fromHex, toHex, type Digest, type VerifyingKey } from "@narses/core";
-import { archiveSigningInput } from "@narses/client/internal";
+import { archiveSigningInput } from "@narses/client";
 import * as z from "zod";
 import { CallError } from "../base/call-error.ts";
 

@@ -4,8 +4,7 @@
  * New work goes to the quickest donor that has room. Late work is repeated by the rule of `SourcePace`. A donor is a
  * peer, or a leaving replica that collects its requests through the call `hand-over`.
  */
-import { seqNum, STATE_CHUNK_BYTES_MAX, type ReplicaId, type StateMessage } from "@narses/core";
-import { SourcePace } from "@narses/core/internal";
+import { seqNum, SourcePace, STATE_CHUNK_BYTES_MAX, type ReplicaId, type StateMessage } from "@narses/core";
 import {
   BACKFILL_AHEAD_BLOCKS,
   BACKFILL_BYTES_MAX,

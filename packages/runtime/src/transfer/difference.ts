@@ -11,8 +11,13 @@ import {
   type StableCheckpoint,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import type { AuthenticatedState, StateCheckpoint } from "@narses/storage/portable";
-import { bucketOfId, keyThatDiffers, type PageId } from "@narses/storage/portable/internal";
+import {
+  bucketOfId,
+  keyThatDiffers,
+  type AuthenticatedState,
+  type PageId,
+  type StateCheckpoint,
+} from "@narses/storage/portable";
 
 export interface Difference {
   readonly seq: SeqNum;

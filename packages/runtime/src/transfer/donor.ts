@@ -20,7 +20,7 @@ import {
   type StatePart,
 } from "@narses/core";
 import type { AuthenticatedState, StateCheckpoint } from "@narses/storage";
-import { placeOfId, readPage } from "@narses/storage/portable/internal";
+import { placeOfId, readPage } from "@narses/storage/portable";
 import type { Codec } from "../base/port.ts";
 import { createStallTolerantShare, type TimeShare } from "../base/time-share.ts";
 import { count, type Counters } from "../telemetry/counters.ts";

@@ -4,8 +4,7 @@
  * A slow donor is backed off for longer after each timeout. A donor that sent wrong bytes, or that has dropped the
  * checkpoint, is not asked again for the same target.
  */
-import { STATE_CHUNK_BYTES_MAX, type ReplicaId, type StatePart } from "@narses/core";
-import { SourcePace } from "@narses/core/internal";
+import { SourcePace, STATE_CHUNK_BYTES_MAX, type ReplicaId, type StatePart } from "@narses/core";
 import type { FetchPiece } from "@narses/storage";
 import {
   DONOR_QUEUE_TICKS,

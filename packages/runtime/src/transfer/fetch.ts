@@ -19,8 +19,7 @@ import {
   type StateMessage,
   type StatePage,
 } from "@narses/core";
-import { FetchPlan, isTop, type FetchPiece, type StateStaging } from "@narses/storage/portable";
-import { idOf, type PageId } from "@narses/storage/portable/internal";
+import { FetchPlan, idOf, isTop, type FetchPiece, type PageId, type StateStaging } from "@narses/storage/portable";
 import { blockHash } from "@narses/wire";
 import { FETCH_PAGES_FIRST, FETCH_UNSTAGED_BYTES_MAX } from "../limits.ts";
 import { bytesOf } from "./donor.ts";

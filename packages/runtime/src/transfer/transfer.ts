@@ -10,6 +10,7 @@ import {
   NarsesError,
   replicaId,
   seqNum,
+  START_OVER,
   TICK_MS,
   type BlockHeader,
   type BlockStore,
@@ -22,7 +23,6 @@ import {
   type StableCheckpoint,
   type StateMessage,
 } from "@narses/core";
-import { START_OVER } from "@narses/core/internal";
 import type { AuthenticatedState, FetchPlan, StateStaging } from "@narses/storage";
 import { blockHash } from "@narses/wire";
 import type { Executor } from "@narses/execution";

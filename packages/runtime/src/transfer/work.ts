@@ -1,7 +1,6 @@
 /** Tracks a piece of the plan that several donors may be asked for, so that each of its items counts once. */
 import type { ReplicaId } from "@narses/core";
-import type { FetchPiece } from "@narses/storage/portable";
-import type { PageId } from "@narses/storage/portable/internal";
+import type { FetchPiece, PageId } from "@narses/storage/portable";
 
 export interface Work {
   /** The donor that was asked first. */

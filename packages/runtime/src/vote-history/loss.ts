@@ -1,6 +1,5 @@
 /** Determines whether a replica has lost votes, by comparing its vote log with the superblock and the vote marker. */
-import type { Logger, Memory } from "@narses/core";
-import { highest } from "@narses/core/internal";
+import { highest, type Logger, type Memory } from "@narses/core";
 import type { LogRecord } from "../base/port.ts";
 import { viewNoted } from "../loop/noted-view.ts";
 import { isAhead, viewIn, type CurrentEpoch, type Mark, type VoteRecord } from "./noted.ts";

@@ -1,9 +1,23 @@
 /** Creates the replica's executor. With fast reads, it also remembers which keys the recent slots wrote. */
 import type { Epochs } from "@narses/client";
-import type { ClusterConfig, Digest, Hasher, Logger, StateMachine, StateStore } from "@narses/core";
-import { acceptsPriorityRequests } from "@narses/core/internal";
-import { createExecutor, DecodedSessions, type Executor, type Head, type Intercept } from "@narses/execution";
-import { wouldReconfigure, type CurrentEpoch } from "@narses/execution/internal";
+import {
+  acceptsPriorityRequests,
+  type ClusterConfig,
+  type Digest,
+  type Hasher,
+  type Logger,
+  type StateMachine,
+  type StateStore,
+} from "@narses/core";
+import {
+  createExecutor,
+  DecodedSessions,
+  wouldReconfigure,
+  type CurrentEpoch,
+  type Executor,
+  type Head,
+  type Intercept,
+} from "@narses/execution";
 import type { AdmissionOptions } from "../intake/admission.ts";
 import { RecentWrites } from "../reads/recent-writes.ts";
 

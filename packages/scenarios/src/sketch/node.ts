@@ -1,6 +1,5 @@
 /** Runs one replica of a sketch, and checks everything that the sketch asks of its host. */
-import type { Quorums } from "@narses/core";
-import type { Sketch, SketchHost, SketchMessage } from "@narses/core/internal";
+import type { Quorums, Sketch, SketchHost, SketchMessage } from "@narses/core";
 
 /** One event may cause this many messages, timers, values and decisions at a replica. */
 const ACTIONS_MAX = 10_000;

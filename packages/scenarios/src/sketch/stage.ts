@@ -1,6 +1,13 @@
 /** Replays a run of a sketch step by step. The search shortens its forks here, and the playground shows them. */
-import { type EngineStatus, type Quorums, replicaId, seqNum, view as toView } from "@narses/core";
-import type { Sketch, SketchMessage } from "@narses/core/internal";
+import {
+  replicaId,
+  seqNum,
+  view as toView,
+  type EngineStatus,
+  type Quorums,
+  type Sketch,
+  type SketchMessage,
+} from "@narses/core";
 import type { Flight, Stage, StageEvent } from "../stage.ts";
 import type { Sent } from "./node.ts";
 import { type Cast, Twins } from "./twins.ts";

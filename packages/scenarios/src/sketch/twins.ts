@@ -2,8 +2,7 @@
  * Runs a sketch with f Byzantine replicas, and notices a fork. As in Twins (Bano et al.), each of those runs twice
  * under one id, so it equivocates and forgets without any code for that.
  */
-import { quorums, type Quorums } from "@narses/core";
-import type { Sketch } from "@narses/core/internal";
+import { quorums, type Quorums, type Sketch } from "@narses/core";
 import { type Sent, SketchNode, type Timer } from "./node.ts";
 
 /** Everything about a run except the order of its events. */

@@ -2,8 +2,7 @@
 import { NULL_DIGEST } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodePayload, encodePayload, type Codec } from "@narses/wire";
-import { linksOf } from "@narses/client";
-import type { FollowAnswer } from "@narses/client/internal";
+import { linksOf, type FollowAnswer } from "@narses/client";
 import type { Listener } from "../links/client-transport.ts";
 import type { Random } from "../base/random.ts";
 

@@ -1,7 +1,13 @@
 /** Sends the messages of modes that the epoch does not use. Each of them would be well formed in its own mode. */
-import type { NewView, PeerMessage, Signed, ViewChange } from "@narses/core";
-import { seqNum } from "@narses/core";
-import { compactContents, reportOf } from "@narses/core/internal";
+import {
+  compactContents,
+  reportOf,
+  seqNum,
+  type NewView,
+  type PeerMessage,
+  type Signed,
+  type ViewChange,
+} from "@narses/core";
 import { falseCollector } from "./collector.ts";
 import type { PolicyFactory, Powers } from "./policy.ts";
 import { restingOn } from "./reports.ts";

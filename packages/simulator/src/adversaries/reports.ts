@@ -1,7 +1,20 @@
 /** Attacks on the compact view change: false claims, missing or wrong certificates, and false bases. */
-import type { NewView, PeerMessage, PreparedCertificate, Signed, View, ViewChange } from "@narses/core";
-import { NULL_DIGEST, primaryOf, seqNum, view as toView } from "@narses/core";
-import { claimsOf, compactContents, reportOf, type Report } from "@narses/core/internal";
+import {
+  claimsOf,
+  compactContents,
+  NULL_DIGEST,
+  primaryOf,
+  reportOf,
+  seqNum,
+  view as toView,
+  type NewView,
+  type PeerMessage,
+  type PreparedCertificate,
+  type Report,
+  type Signed,
+  type View,
+  type ViewChange,
+} from "@narses/core";
 import { hashText } from "../base/hash.ts";
 import { forgePrepared, ledBelow } from "./certificates.ts";
 import { randomSide, type Outgoing, type PolicyFactory, type Powers } from "./policy.ts";

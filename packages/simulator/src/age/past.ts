@@ -3,8 +3,13 @@ import { encodeNextEpoch, Epochs } from "@narses/client";
 import { epoch, NULL_DIGEST, seqNum, view, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { openHeads, silentLogger } from "@narses/runtime";
-import { MemoryBackend, memoryBlockStore, openStateOver, type MemoryBlockStore } from "@narses/storage/portable";
-import type { PageId } from "@narses/storage/portable/internal";
+import {
+  MemoryBackend,
+  memoryBlockStore,
+  openStateOver,
+  type MemoryBlockStore,
+  type PageId,
+} from "@narses/storage/portable";
 import { blockHash, epochKey, restrictedEpochKey } from "@narses/wire";
 import { firstKey } from "../epochs/changes.ts";
 import type { ClusterSetup } from "../replica/cluster-setup.ts";

@@ -5,9 +5,14 @@
 import { VIEWS_PER_EPOCH, type Membership } from "@narses/client";
 import { traitsOf, type Digest, type ReplicaId, type View, type VoteLog } from "@narses/core";
 import { openVoteHistory, silentLogger, type Codec, type Mark, type VoteHistory } from "@narses/runtime";
-import { createSuperblock, readSuperblock, superblockExists, updateSuperblock } from "@narses/storage/portable";
-import type { FileSystem } from "@narses/storage/portable";
-import { SuperblockFile } from "@narses/storage/portable/internal";
+import {
+  createSuperblock,
+  readSuperblock,
+  superblockExists,
+  SuperblockFile,
+  updateSuperblock,
+  type FileSystem,
+} from "@narses/storage/portable";
 import { Violation } from "../base/violation.ts";
 
 export interface NotesStart<Log extends VoteLog> {

@@ -4,7 +4,7 @@
  */
 import { readFileSync, rmSync } from "node:fs";
 import process from "node:process";
-import type { Profile } from "@narses/core/internal";
+import type { Profile } from "@narses/core";
 import type { Leaders, TwinsProgress } from "../twins/enumerate.ts";
 import type { TwinsAnswer, TwinsJob } from "./twins-job.ts";
 import { EXIT, type ExitCode } from "./exit.ts";

@@ -2,8 +2,7 @@
  * Parsers for the values of flags. Each throws an error that lists the valid values, and the program turns it into
  * exit code 64.
  */
-import { isEngineName, type EngineName } from "@narses/core";
-import { profileNamed, type Profile } from "@narses/core/internal";
+import { isEngineName, profileNamed, type EngineName, type Profile } from "@narses/core";
 import {
   COMPACT_POLICY_NAMES,
   LINEAR_POLICY_NAMES,

@@ -1,6 +1,5 @@
 /** A primary that packs its batches against its clients, from its own keys, from old bundles and in any order. */
-import type { Bundle, ClientId, Operation } from "@narses/core";
-import { acceptsPriorityRequests } from "@narses/core/internal";
+import { acceptsPriorityRequests, type Bundle, type ClientId, type Operation } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import { HostileKeys, jobOf } from "./hostile-keys.ts";
 import type { CostReplica } from "./replica.ts";

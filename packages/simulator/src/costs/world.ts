@@ -5,13 +5,14 @@ import { Epochs } from "@narses/client";
 import {
   defaultParameters,
   epoch,
+  parametersOf,
   quorums,
   replicaId,
+  switchesOf,
   type Block,
   type ClusterConfig,
   type Digest,
 } from "@narses/core";
-import { parametersOf, switchesOf } from "@narses/core/internal";
 import { codecOf, type Codec, type Effect } from "@narses/runtime";
 import { Process } from "../base/process.ts";
 import { Random } from "../base/random.ts";

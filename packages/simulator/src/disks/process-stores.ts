@@ -3,17 +3,18 @@
  * that is in progress when the process dies is applied completely or not at all, like a synced LevelDB batch.
  */
 import { bytesEqual, NarsesError, type Block, type BlockGap, type BlockStore, type SeqNum } from "@narses/core";
-import { openPageLog } from "@narses/storage/internal";
 import {
+  compareIds,
   MemoryFileSystem,
+  openPageLog,
   type BackendSnapshot,
   type MemoryBackend,
   type MemoryBlockStore,
   type PageBackend,
+  type PageId,
   type StateBackend,
   type StateWrite,
 } from "@narses/storage/portable";
-import { compareIds, type PageId } from "@narses/storage/portable/internal";
 import type { Codec } from "@narses/wire";
 import type { Random } from "../base/random.ts";
 import type { ReplicaDisk } from "./replica-disk.ts";

@@ -1,8 +1,14 @@
 /** The data of one replica that outlives its process: the files of the vote log, the state and the blocks. */
 import type { Epochs } from "@narses/client";
 import type { Supervision } from "@narses/runtime";
-import { MemoryBackend, MemoryFileSystem, memoryBlockStore, type MemoryBlockStore } from "@narses/storage/portable";
-import { bucketOfId, type PageId } from "@narses/storage/portable/internal";
+import {
+  bucketOfId,
+  MemoryBackend,
+  memoryBlockStore,
+  MemoryFileSystem,
+  type MemoryBlockStore,
+  type PageId,
+} from "@narses/storage/portable";
 import type { CrashKind } from "../engine/disk.ts";
 import type { Random } from "../base/random.ts";
 import { DiskHealth, rot } from "./disk-health.ts";

@@ -2,17 +2,17 @@
  * Replaces the wire format in the minimal runtime. Each signed body becomes one canonical line of text, which is then
  * hashed and signed.
  */
-import type {
-  BlockHeader,
-  Digest,
-  PreparedCertificate,
-  Signed,
-  SignedBody,
-  StableCheckpoint,
-  VoteRef,
+import {
+  toHex,
+  type BlockHeader,
+  type Digest,
+  type PreparedCertificate,
+  type Report,
+  type Signed,
+  type SignedBody,
+  type StableCheckpoint,
+  type VoteRef,
 } from "@narses/core";
-import { toHex } from "@narses/core";
-import type { Report } from "@narses/core/internal";
 import { hashText } from "../base/hash.ts";
 
 const names = new WeakMap<Uint8Array, string>();

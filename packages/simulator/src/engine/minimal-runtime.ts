@@ -4,28 +4,35 @@
  * turn. Decided slots are executed one at a time between turns. The runtime has no clock, so its host (the simulator or
  * a `Stage`) decides when each step happens.
  */
-import type {
-  Bundle,
-  ClientId,
-  Effect,
-  EngineConfig,
-  EngineStatus,
-  Input,
-  Memory,
-  OrderingEngine,
-  Outcome,
-  PeerMessage,
-  Recovered,
-  ReplicaId,
-  SeqNum,
-  Signed,
-  SignedBody,
-  Signer,
-  StableCheckpoint,
-  View,
+import {
+  assert,
+  inSendingOrder,
+  isOutgoing,
+  mintVerified,
+  replicaId,
+  seal,
+  seqNum,
+  type Bundle,
+  type ClientId,
+  type Effect,
+  type EngineConfig,
+  type EngineStatus,
+  type Input,
+  type Memory,
+  type OrderingEngine,
+  type Outcome,
+  type PeerMessage,
+  type Recovered,
+  type ReplicaId,
+  type SeqNum,
+  type Signed,
+  type SignedBody,
+  type Signer,
+  type StableCheckpoint,
+  type Unsealed,
+  type View,
+  type VoteFrame,
 } from "@narses/core";
-import { assert, mintVerified, replicaId, seqNum } from "@narses/core";
-import { inSendingOrder, isOutgoing, seal, type Unsealed, type VoteFrame } from "@narses/core/internal";
 import { createEngine } from "@narses/pbft";
 import { type Answer, answerTo, execute, isObsolete, type SimBlock, type State } from "./app.ts";
 import type { CrashKind, Disk } from "./disk.ts";

@@ -3,23 +3,29 @@
  * script passes or drops them. Use a `Stage` for golden traces, tests from the paper and message counts. Use `simulate`
  * for timing and faults.
  */
-import type {
-  Bundle,
-  Digest,
-  Effect,
-  EngineConfig,
-  Input,
-  Memory,
-  Parameters,
-  PeerMessage,
-  ReplicaId,
-  Signed,
-  SignedBody,
-  Signer,
-  StableCheckpoint,
+import {
+  DEFAULT_PARAMETERS,
+  epoch,
+  faultsTolerated,
+  mintVerified,
+  quorums,
+  replicaId,
+  requestId,
+  unawaited,
+  type Bundle,
+  type Digest,
+  type Effect,
+  type EngineConfig,
+  type Input,
+  type Memory,
+  type Parameters,
+  type PeerMessage,
+  type ReplicaId,
+  type Signed,
+  type SignedBody,
+  type Signer,
+  type StableCheckpoint,
 } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
-import { DEFAULT_PARAMETERS, epoch, faultsTolerated, mintVerified, quorums, replicaId, requestId } from "@narses/core";
 import { GENESIS, type State } from "./app.ts";
 import { Disk } from "./disk.ts";
 import { type ClientKey, createKeyring, type Keyring } from "./keyring.ts";

@@ -1,6 +1,5 @@
 /** Names the optional features of a cluster that a seed can draw, and applies them to the configuration of an epoch. */
-import type { Parameters, ReadRestriction } from "@narses/core";
-import { SWITCHES, type SwitchName } from "@narses/core/internal";
+import { SWITCHES, type Parameters, type ReadRestriction, type SwitchName } from "@narses/core";
 
 export const FEATURES = [
   "linear mode",

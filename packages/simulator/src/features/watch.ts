@@ -2,8 +2,7 @@
  * Counts the features that really occurred in a run, judging by what correct replicas did and by the configurations
  * that they reached. Each counter rises at most once, so the sum over a campaign is a number of runs.
  */
-import type { Digest, Effect } from "@narses/core";
-import { isSwitchedOn, SWITCHES } from "@narses/core/internal";
+import { isSwitchedOn, SWITCHES, type Digest, type Effect } from "@narses/core";
 import type { Coverage } from "../coverage/coverage.ts";
 import type { SimBlock } from "../engine/app.ts";
 import type { EpochBook, EpochSettings } from "../epochs/book.ts";

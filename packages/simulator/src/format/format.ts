@@ -2,25 +2,25 @@
  * Formats each message, effect, input and log record as one line. Traces, golden files and failure reports all use this
  * format.
  */
-import type {
-  Batch,
-  CommitCertificate,
-  Digest,
-  Effect,
-  Input,
-  LogRecord,
-  PeerMessage,
-  PreparedCertificate,
-  ReplicaId,
-  Signed,
-  SignedBody,
-  StableCheckpoint,
-  Status,
-  Vote,
-  VoteRef,
+import {
+  NULL_DIGEST,
+  type Batch,
+  type CommitCertificate,
+  type Digest,
+  type Effect,
+  type Input,
+  type LogRecord,
+  type PeerMessage,
+  type PreparedCertificate,
+  type ReplicaId,
+  type Report,
+  type Signed,
+  type SignedBody,
+  type StableCheckpoint,
+  type Status,
+  type Vote,
+  type VoteRef,
 } from "@narses/core";
-import { NULL_DIGEST } from "@narses/core";
-import type { Report } from "@narses/core/internal";
 import { REMARK } from "../base/trace.ts";
 
 /** Lines of text that explain the abbreviations and marks in a trace. */

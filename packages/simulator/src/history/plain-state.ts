@@ -13,7 +13,7 @@ import {
   type OperationContext,
   type OrderedStore,
 } from "@narses/core";
-import { listPrice, readPrice, TIMER_PRICE, valuePrice, writePrice, type Meter } from "@narses/execution/internal";
+import { listPrice, readPrice, TIMER_PRICE, valuePrice, writePrice, type Meter } from "@narses/execution";
 import { decodePayload, encodePayload } from "@narses/wire";
 
 export interface PlainTimer extends Pick<ApplyContext, "client" | "publicKey" | "rid"> {

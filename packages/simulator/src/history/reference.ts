@@ -2,18 +2,29 @@
  * The reference executor. It runs an application over the agreed log, one operation at a time, on plain maps. It shares
  * the prices of work with the replicas, but none of their code for execution, sessions or storage.
  */
-import type { Application as Rules, ApplyContext, Batch, BlockHeader, Bundle } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
-import { atOnce, oldestVersionOf, requestId, seqNum } from "@narses/core";
+import {
+  atOnce,
+  oldestVersionOf,
+  requestId,
+  seqNum,
+  unawaited,
+  type Application as Rules,
+  type ApplyContext,
+  type Batch,
+  type BlockHeader,
+  type Bundle,
+} from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
+  Meter,
+  MINOR_SHARE,
   randomNumbers,
   REJECTION_CODE_LENGTH_MAX,
   slotSeed,
   TIMERS_PER_SLOT_MAX,
   TIMERS_PLACE,
+  valuePrice,
 } from "@narses/execution";
-import { Meter, MINOR_SHARE, valuePrice } from "@narses/execution/internal";
 import { decodePayload, encodeResult } from "@narses/wire";
 import { ownInstanceOf, type Application, type Invariant } from "../application.ts";
 import { DEFERRED, resultText } from "../replica/executed-block.ts";

@@ -1,5 +1,5 @@
 /** Warns the author of a test without a budget when a new cluster would refuse one of its calls. */
-import { switchesOf } from "@narses/core/internal";
+import { switchesOf } from "@narses/core";
 import type { Counts } from "../coverage/coverage.ts";
 
 export const USUAL_BUDGET: number = switchesOf("current").workMax ?? Infinity;

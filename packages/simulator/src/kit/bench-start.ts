@@ -6,16 +6,15 @@ import {
   NULL_DIGEST,
   oldestVersionOf,
   REPLICAS_MAX,
+  rulesAt,
   type Application,
   type BlockHeader,
   type SnapshotHead,
 } from "@narses/core";
-import { rulesAt } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { checkAppVersion, endLease, leaseStore, noteAppVersion } from "@narses/execution";
 import { genesisHeader } from "@narses/runtime";
-import { snapshotInMemory } from "@narses/storage/internal";
-import { MemoryBackend, openStateOver, type AuthenticatedState } from "@narses/storage/portable";
+import { MemoryBackend, openStateOver, snapshotInMemory, type AuthenticatedState } from "@narses/storage/portable";
 import { createCodec } from "@narses/wire";
 import { genesisFor } from "../application.ts";
 

@@ -6,8 +6,13 @@ import {
   conforming,
   epoch,
   fromHex,
+  isAfter,
   NULL_DIGEST,
+  parametersOf,
+  profileNamed,
   requestId,
+  rulesAt,
+  rulesFolderOf,
   seqNum,
   sessionNumber,
   SESSIONS_PER_ANCHOR,
@@ -26,10 +31,16 @@ import {
   type ResultOf,
   type SigningKey,
 } from "@narses/core";
-import { isAfter, parametersOf, profileNamed, rulesAt, rulesFolderOf } from "@narses/core/internal";
 import { hasher, namedTestKey } from "@narses/crypto";
-import { appVersionIn, createExecutor, leaseReader, nextTimer, upgradeApp, type Executor } from "@narses/execution";
-import { guardWith } from "@narses/execution/internal";
+import {
+  appVersionIn,
+  createExecutor,
+  guardWith,
+  leaseReader,
+  nextTimer,
+  upgradeApp,
+  type Executor,
+} from "@narses/execution";
 import { silentLogger } from "@narses/runtime";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { blockHash, createCodec, decodeResult, encodePayload, type Codec, type OperationResult } from "@narses/wire";

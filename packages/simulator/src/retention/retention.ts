@@ -1,6 +1,6 @@
 /** Plays the feature "pruning": each machine has its own `keepBlocks`, an archive lags, and replicas stay away for long. */
 import { toHex, type SigningKey } from "@narses/core";
-import { ARCHIVED_CALL, archiveSigningInput } from "@narses/client/internal";
+import { ARCHIVED_CALL, archiveSigningInput } from "@narses/client";
 import type { KeepBlocks } from "@narses/runtime";
 import { encodePayload } from "@narses/wire";
 import type { Random } from "../base/random.ts";

@@ -1,7 +1,6 @@
 /** Collects every receipt that a client can get when the Byzantine replicas help it, and gives them to the oracles. */
 import { NarsesError, toHex, type Outcome, type Receipt, type Signed } from "@narses/core";
-import { verifyReceipt, type AppClient } from "@narses/client";
-import { ATTEST_CALL } from "@narses/client/internal";
+import { ATTEST_CALL, verifyReceipt, type AppClient } from "@narses/client";
 import type { SimNode } from "../node.ts";
 import type { ReplicaNode } from "../replica/replica-node.ts";
 

@@ -3,7 +3,6 @@
  * "abandon" they try to abandon it, whether or not that is safe. If no replica accepts that, they raise the limit.
  */
 import { toHex } from "@narses/core";
-import { signChange, type AppClient, type ClusterChange } from "@narses/client";
 import {
   ABANDON_CALL,
   abandonmentOf,
@@ -11,11 +10,14 @@ import {
   deliverAbandonment,
   overrideOf,
   pledgeOf,
+  signChange,
   type AbandonAnswer,
   type AbandonRequest,
+  type AppClient,
   type AskReplicas,
+  type ClusterChange,
   type OperationPlace,
-} from "@narses/client/internal";
+} from "@narses/client";
 import type { Random } from "../base/random.ts";
 import type { CrashKind } from "../engine/disk.ts";
 import { restart } from "../faults/crashes.ts";

@@ -7,9 +7,24 @@
  * weaken the adversary's attack on agreement. It also reduces the cluster's state to the contents of its disks, which
  * can be copied and compared.
  */
-import type { Effect, EngineConfig, Parameters, PeerMessage, ReplicaId, Signer, StableCheckpoint } from "@narses/core";
-import { DEFAULT_PARAMETERS, epoch, mintVerified, primaryOf, quorums, requestId, rejection, view } from "@narses/core";
-import { switchesOf } from "@narses/core/internal";
+import {
+  DEFAULT_PARAMETERS,
+  epoch,
+  mintVerified,
+  primaryOf,
+  quorums,
+  rejection,
+  requestId,
+  switchesOf,
+  view,
+  type Effect,
+  type EngineConfig,
+  type Parameters,
+  type PeerMessage,
+  type ReplicaId,
+  type Signer,
+  type StableCheckpoint,
+} from "@narses/core";
 import { GENESIS } from "../engine/app.ts";
 import type { Disk } from "../engine/disk.ts";
 import { agreementOracle } from "../oracles/agreement.ts";

@@ -1,6 +1,12 @@
 /** Describes one node's disk in the form that `symmetry.ts` compares. Each description is computed once and reused. */
-import { type Batch, type Digest, NULL_DIGEST, type PreparedCertificate, type StableCheckpoint } from "@narses/core";
-import { reportOf } from "@narses/core/internal";
+import {
+  NULL_DIGEST,
+  reportOf,
+  type Batch,
+  type Digest,
+  type PreparedCertificate,
+  type StableCheckpoint,
+} from "@narses/core";
 import { isObsolete, type State } from "../engine/app.ts";
 import type { Disk } from "../engine/disk.ts";
 import { type RecoveredLog, recoveredLogOf, type SlotRecords } from "./compact.ts";

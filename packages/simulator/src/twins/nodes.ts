@@ -1,6 +1,5 @@
 /** The nodes of a Twins cluster: the replicas, and a second copy of some of them under the same key. */
-import { type LogRecord, type ReplicaId, replicaId } from "@narses/core";
-import type { Profile } from "@narses/core/internal";
+import { replicaId, type LogRecord, type Profile, type ReplicaId } from "@narses/core";
 import { Disk } from "../engine/disk.ts";
 
 export interface TwinsShape {

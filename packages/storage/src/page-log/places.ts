@@ -5,8 +5,7 @@
  *
  * A page begins with its bucket, whose first byte is 0, so no page looks like a pointer.
  */
-import { piece } from "@narses/core";
-import { PAGE_SPLIT_BYTES_MAX } from "@narses/core/internal";
+import { PAGE_SPLIT_BYTES_MAX, piece } from "@narses/core";
 import { getU32, putU32 } from "../bytes.ts";
 import type { PageId } from "../split/names.ts";
 import { Slots } from "./slots.ts";

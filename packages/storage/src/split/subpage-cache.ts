@@ -2,7 +2,7 @@
  * Holds the subpages that are in memory. Changed ones stay until the next write takes them. Unchanged ones stay while
  * they are used at least once between two calls of `age`.
  */
-import { HELD_ENTRY_BYTES, ownBytes } from "@narses/core/internal";
+import { HELD_ENTRY_BYTES, ownBytes } from "@narses/core";
 import { HASH_BYTES } from "../state/page.ts";
 import type { SubpageName } from "./names.ts";
 import { NO_PAGE } from "./plain-page.ts";

@@ -2,8 +2,7 @@
  * Writes state checkpoints in the background, one at a time, while execution continues. The last two stay readable, so
  * a replica that is serving a state transfer can keep serving it across the next checkpoint.
  */
-import { NarsesError, bytesEqual, type Digest, type Hasher, type SeqNum } from "@narses/core";
-import { PAGE_SPLIT_BYTES_MAX } from "@narses/core/internal";
+import { bytesEqual, NarsesError, PAGE_SPLIT_BYTES_MAX, type Digest, type Hasher, type SeqNum } from "@narses/core";
 import { isZero } from "../bytes.ts";
 import { FETCH_STATE, dataCorrupt } from "../errors.ts";
 import { bucketOfId, isValueName, valueName, type PageId, type Reference, type SubpageName } from "../split/names.ts";

@@ -2,8 +2,7 @@
  * Writes big-endian fields into one growing, reusable buffer. A value that does not fit its field is a bug in the
  * caller. The writer throws {@link InvariantViolation} for it, so that the message is never sent.
  */
-import { InvariantViolation, pieceOf } from "@narses/core";
-import { copyInto } from "@narses/core/internal";
+import { copyInto, InvariantViolation, pieceOf } from "@narses/core";
 
 /** A buffer that has grown beyond this size is released after use. */
 const KEEP_BYTES_MAX = 1 << 20;

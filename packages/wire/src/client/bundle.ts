@@ -15,13 +15,14 @@
  */
 import {
   FRAME_BYTES_MAX,
+  IDEMPOTENCY_HASH_BYTES,
+  isSessionNumber,
   NarsesError,
   type Bundle,
   type Operation,
   type RequestId,
   type SigningKey,
 } from "@narses/core";
-import { IDEMPOTENCY_HASH_BYTES, isSessionNumber } from "@narses/core/internal";
 import { checkSize, concat, readHeader, writeHeader, type Context } from "../binary/context.ts";
 import { clientSigningInput } from "../binary/envelope.ts";
 import { hexDigest } from "../binary/hex-digest.ts";

@@ -3,8 +3,15 @@
  * receiver can verify each signature. Both messages have a compact form with a tag of its own. The engine checks that
  * the form is the one that its epoch uses.
  */
-import type { NewView, PrePrepare, ReplicaId, Signed, ViewChange } from "@narses/core";
-import { compactContents, type Report } from "@narses/core/internal";
+import {
+  compactContents,
+  type NewView,
+  type PrePrepare,
+  type ReplicaId,
+  type Report,
+  type Signed,
+  type ViewChange,
+} from "@narses/core";
 import { readPreparedList, readStable, writePreparedList, writeStable } from "./certificate.ts";
 import type { Context } from "../binary/context.ts";
 import { readEnvelope, writeReplicaHeader } from "../binary/envelope.ts";

@@ -4,8 +4,7 @@
  *   BLOCK_REPORT  header, seq u64, hash 32, count u16, and if the count is not 0:
  *                 hashes 32 × count, seq u64, count u16, results u32 × count, length u8, program
  */
-import { fromHex, type StateMessage } from "@narses/core";
-import { FORK_HASHES_MAX, FORK_RESULTS_MAX } from "@narses/core/internal";
+import { FORK_HASHES_MAX, FORK_RESULTS_MAX, fromHex, type StateMessage } from "@narses/core";
 import { writeHeader, type Context } from "../binary/context.ts";
 import { hexDigest } from "../binary/hex-digest.ts";
 import type { Reader } from "../binary/reader.ts";

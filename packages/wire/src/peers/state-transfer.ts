@@ -28,12 +28,12 @@ import {
   STATE_BITS_MAX,
   STATE_CHUNK_BYTES_MAX,
   STATE_PAGE_BYTES_MAX,
+  SUBPAGE_NAME,
   toHex,
   type StateMessage,
   type StatePage,
   type StatePart,
 } from "@narses/core";
-import { SUBPAGE_NAME } from "@narses/core/internal";
 import { readBlockHeader, writeBlockHeader } from "../stored/block-header.ts";
 import { writeHeader, type Context } from "../binary/context.ts";
 import {

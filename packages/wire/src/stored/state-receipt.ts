@@ -7,8 +7,14 @@
  *
  * A proof with subpages has 128 added to its bits, and ends with: count u8, (length u32, subpage) × count
  */
-import { STATE_PAGE_BYTES_MAX, type Checkpoint, type Signed, type StateProof, type StateReceipt } from "@narses/core";
-import { SUBPAGE_LEVELS_MAX } from "@narses/core/internal";
+import {
+  STATE_PAGE_BYTES_MAX,
+  SUBPAGE_LEVELS_MAX,
+  type Checkpoint,
+  type Signed,
+  type StateProof,
+  type StateReceipt,
+} from "@narses/core";
 import { readBlockHeader, writeBlockHeader } from "./block-header.ts";
 import { readEpoch, writeHeader, type Context } from "../binary/context.ts";
 import { fromUtf8, utf8 } from "../binary/host.ts";

@@ -1,6 +1,9 @@
 /** One fixed valid value of every kind, for tables of damage and for the golden bytes. */
 import {
+  claimsOf,
+  compactContents,
   digest,
+  NULL_DIGEST,
   replicaId,
   requestId,
   seqNum,
@@ -10,20 +13,18 @@ import {
   type BlockHeader,
   type Bundle,
   type Digest,
-  type LogRecord,
   type Evidence,
+  type LogRecord,
   type PeerMessage,
-  type StateMessage,
   type RangeReceipt,
   type Receipt,
-  type StateReceipt,
   type Reply,
   type StableCheckpoint,
+  type StateMessage,
+  type StateReceipt,
   type ViewChange,
   type Vote,
-  NULL_DIGEST,
 } from "@narses/core";
-import { claimsOf, compactContents } from "@narses/core/internal";
 import type { Decoded } from "../../src/index.ts";
 import { codec, EPOCH, fakeKey, sign } from "./cluster.ts";
 

@@ -3,8 +3,8 @@
  * an attack, so a fault covers a whole view or phase. Each scenario also draws how common each kind of fault is.
  */
 import { quorums } from "@narses/core";
-import type { Cast, Sent } from "@narses/scenarios/internal";
-import { Random } from "@narses/simulator/internal";
+import type { Cast, Sent } from "@narses/scenarios";
+import { Random } from "@narses/simulator";
 
 /** A late message takes one of these numbers of delays. */
 const LATE = [3, 6, 12, 24, 48, 200] as const;

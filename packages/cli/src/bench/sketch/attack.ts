@@ -1,6 +1,6 @@
 /** Plays one scenario of the search for forks, and records its steps. */
-import type { Sketch } from "@narses/core/internal";
-import { type Sent, SketchError, type SketchNode, type SketchStep, Twins } from "@narses/scenarios/internal";
+import type { Sketch } from "@narses/core";
+import { type Sent, SketchError, type SketchNode, type SketchStep, Twins } from "@narses/scenarios";
 import type { Adversary } from "./adversary.ts";
 
 /** A scenario ends at the first of these limits. */

@@ -1,7 +1,6 @@
 /** Runs a sketch on a lock-step network like that of the engines, where every message takes one delay. */
-import { quorums, type Quorums } from "@narses/core";
-import type { Sketch } from "@narses/core/internal";
-import { type Sent, SketchError, SketchNode, type Timer } from "@narses/scenarios/internal";
+import { quorums, type Quorums, type Sketch } from "@narses/core";
+import { type Sent, SketchError, SketchNode, type Timer } from "@narses/scenarios";
 
 /** Every replica may send this many messages for each other replica in one round. */
 const SENT_PER_PAIR_MAX = 8;

@@ -8,11 +8,10 @@ import {
   type Traffic,
   type Volume,
   volumeOf,
-} from "@narses/complexity/internal";
+} from "@narses/complexity";
 import { batchBytes } from "@narses/complexity/theory";
-import { quorums } from "@narses/core";
-import type { Sketch } from "@narses/core/internal";
-import { type Sent, SketchError } from "@narses/scenarios/internal";
+import { quorums, type Sketch } from "@narses/core";
+import { type Sent, SketchError } from "@narses/scenarios";
 import { type Observer, SketchCluster } from "./cluster.ts";
 import { SKETCH_BYTES } from "./prices.ts";
 import { SHIPPED } from "./shipped.ts";

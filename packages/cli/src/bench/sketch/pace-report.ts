@@ -1,5 +1,5 @@
 /** Presents the time between the decisions of sketches in the report of `bench complexity`. */
-import { againstSize, labelOf, nameOf, type CsvRecord, type Plot, type Table } from "@narses/complexity/internal";
+import { againstSize, labelOf, nameOf, type CsvRecord, type Plot, type Table } from "@narses/complexity";
 import type { CrashPace } from "./pace.ts";
 
 /** A cycle of n views takes up to n³ messages, most of which a sketch keeps. Larger clusters get no crashed leader. */

@@ -1,5 +1,5 @@
 /** Measures the time between the decisions of a sketch, in message delays, with and without a crashed leader. */
-import type { Sketch } from "@narses/core/internal";
+import type { Sketch } from "@narses/core";
 import { type Observer, SketchCluster } from "./cluster.ts";
 import { COUNTED_DECISIONS, FIRST_DECISIONS, patienceOf, type SketchCase } from "./count.ts";
 

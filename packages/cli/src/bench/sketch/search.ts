@@ -1,8 +1,8 @@
 /** Searches a sketch for a fork, and shortens the one that it finds. */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Sketch } from "@narses/core/internal";
-import { SketchError, SketchStage, type Trace } from "@narses/scenarios/internal";
-import { ddmin } from "@narses/simulator/internal";
+import type { Sketch } from "@narses/core";
+import { SketchError, SketchStage, type Trace } from "@narses/scenarios";
+import { ddmin } from "@narses/simulator";
 import { Adversary } from "./adversary.ts";
 import { Attack } from "./attack.ts";
 import type { SketchFile } from "./file.ts";

@@ -1,5 +1,5 @@
 /** Lists the sketches that come with Narses, with the closed forms of one decision without faults. */
-import type { Costs } from "@narses/complexity/internal";
+import type { Costs } from "@narses/complexity";
 import type { Quorums } from "@narses/core";
 
 interface ClosedForm {

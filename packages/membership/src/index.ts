@@ -1,4 +1,4 @@
-/** The entry of `@narses/membership`. No release promises it: the public names are exported by `@narses/client`. */
+/** @narses/membership reads cluster files, and judges the reconfigurations that lead from one epoch to the next. */
 export * from "./abandonment.ts";
 export * from "./change-terms.ts";
 export * from "./change.ts";
