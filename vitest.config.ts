@@ -26,7 +26,6 @@ const ALONE = [
   "packages/wire/test/invalid.test.ts",
   "packages/wire/test/round-trip.test.ts",
   "test/memory/bounds.test.ts", // It measures the heap.
-  "test/package/promise.test.ts",
   "test/protocol/slot-cost.test.ts", // It replaces a global.
 ];
 

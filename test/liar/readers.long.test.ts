@@ -11,8 +11,10 @@ import {
   type Application,
 } from "narses";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { root } from "../docs/pages.ts";
+import { commandFlags } from "../package/command-flags.ts";
+import { helpInProcess } from "../package/help-in-process.ts";
 import { routes } from "../package/routes.ts";
-import surface from "../package/surface.json" with { type: "json" };
 import { LIES, TRUE, type Lie } from "./forgeries.ts";
 import { EPOCH, GrownCluster, PARAMETERS } from "./grown-cluster.ts";
 import { LEDGER_READERS } from "./ledger-readers.ts";
@@ -79,7 +81,8 @@ test("every call, client method, command and route has a case against the liar",
   expect(calls).toContain("attest");
   const methods = Object.getOwnPropertyNames(Object.getPrototypeOf(site.client)).map((name) => `client.${name}`);
   // The ledger shares the generic commands, and only a command that connects has the flag --timeout.
-  const commands = Object.entries(surface as Record<string, readonly string[]>)
+  const surface = await commandFlags(root, helpInProcess);
+  const commands = Object.entries(surface)
     .filter(([name, flags]) => /^narses(-ledger)? /.test(name) && flags.includes("--timeout"))
     .map(([name]) => (name.replace("-ledger", "") in surface ? name.replace("-ledger", "") : name));
   const { gateway = [], ledger = [] } = routes();

@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { manifestsOf } from "./exported-names.ts";
+import manifest from "../../package.json" with { type: "json" };
 
 /** The flags by command: "narses cluster plan". */
 export type CommandFlags = Readonly<Record<string, readonly string[]>>;
@@ -32,11 +32,7 @@ export async function commandHelps(root: string, helpOf?: HelpOf): Promise<Comma
     for (const command of commands) if (command !== "help") await visit(name, script, [...words, command]);
   }
 
-  // In release 0.1, only the workspace's packages had programs.
-  const manifests = manifestsOf(root);
-  for (const { bin = {}, home } of manifests[0]?.bin === undefined ? manifests : manifests.slice(0, 1)) {
-    for (const [name, script] of Object.entries(bin)) await visit(name, join(home, script), []);
-  }
+  for (const [name, script] of Object.entries(manifest.bin)) await visit(name, join(root, script), []);
   return found;
 }
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import ts from "typescript";
 
-/** The names by entry, as it is imported: "@narses/replica/core". */
+/** The names by entry, as it is imported: "narses/client". */
 export type ExportedNames = Readonly<Record<string, readonly string[]>>;
 
 interface Manifest {
@@ -13,7 +13,7 @@ interface Manifest {
 }
 
 /** Returns the manifests of a checkout with their folders. That of the root comes first. */
-export function manifestsOf(root: string): readonly (Manifest & { readonly home: string })[] {
+function manifestsOf(root: string): readonly (Manifest & { readonly home: string })[] {
   const homes = ["packages", "apps"].flatMap((group) =>
     readdirSync(join(root, group)).map((directory) => join(root, group, directory)),
   );
@@ -24,7 +24,7 @@ export function manifestsOf(root: string): readonly (Manifest & { readonly home:
 }
 
 /** Returns the source file of each entry. */
-export function entriesOf(root: string): ReadonlyMap<string, string> {
+function entriesOf(root: string): ReadonlyMap<string, string> {
   const entries = new Map<string, string>();
   for (const { name, home, exports = {} } of manifestsOf(root)) {
     for (const [entry, { "@narses/source": source }] of Object.entries(exports)) {
@@ -35,7 +35,7 @@ export function entriesOf(root: string): ReadonlyMap<string, string> {
 }
 
 /** No release promises the names of an internal entry. */
-export const isPromised = (entry: string): boolean => !entry.endsWith("/internal");
+const isPromised = (entry: string): boolean => !entry.endsWith("/internal");
 
 /** An entry only passes names on, so its export statements are enough. No type checker is needed. */
 function namesIn(path: string, entries: ReadonlyMap<string, string>): readonly string[] {

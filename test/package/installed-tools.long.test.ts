@@ -29,7 +29,7 @@ test("a page built with Vite signs, submits, verifies and shows events, directly
 test.each(["nodenext", "bundler"])(
   "its types check, themselves included, with module resolution %s",
   (moduleResolution) => {
-    const files = ["typed.ts", "tally.ts", "store-doubles.ts", "types-0.3.ts", "types-0.4.ts"];
+    const files = ["typed.ts", "tally.ts"];
     for (const file of files) copyFileSync(here(file), project.path(file));
     const entries = ["", "/client", "/admin", "/testing", "/simulator", "/cli", "/protocol", "/coordination/machine"];
     files.push(...entries.map((entry) => writeResults(project, `narses${entry}`)));

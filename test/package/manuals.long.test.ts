@@ -1,4 +1,4 @@
-/** Compiles and runs the examples of every release, as they were then, against today's code. */
+/** Compiles and runs the examples of each recorded release, as they were then, against today's code. */
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -8,18 +8,18 @@ import { createKeyFile } from "narses";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { hasPrograms } from "../support/programs.ts";
 import type { Examples } from "./manuals/collect.ts";
-import { PRELUDE } from "./manuals/context.ts";
 import { Folder } from "./manuals/folder.ts";
 import { PLANS, type Plan } from "./manuals/plans.ts";
+import { PRELUDE } from "./manuals/prelude.ts";
 import { buildRulesFor, messageLog, outputOf } from "./manuals/runs.ts";
 
 const isBlock = (file: string): boolean => /\.md\/\d+\./.test(file);
 
 /** Puts the examples into their context. Unless the plan has another, a page's `./app.ts` is the counter. */
-function filesOf(examples: Examples, { context, holds = {}, leftOut = {} }: Plan): Examples {
+function filesOf(examples: Examples, { context, holds }: Plan): Examples {
   const files: Record<string, string> = { "prelude.ts": PRELUDE, ...context };
   for (const [file, code] of Object.entries(examples)) {
-    if (file in leftOut) continue;
+    if (code.includes('"@narses/')) continue; // Users cannot import the packages of the workspace.
     const check = file in holds ? `if (!(${holds[file]})) throw new RangeError("${file} has a wrong outcome");` : "";
     files[file] = `${context[file] ?? ""}${code}${check}`;
     const page = posix.dirname(file);
@@ -51,16 +51,13 @@ async function startCollector(): Promise<string> {
 }
 
 test("every recorded release has a plan", () => {
-  const records = readdirSync(new URL("releases", import.meta.url));
+  const records = readdirSync(new URL("manuals", import.meta.url)).filter((name) => name.endsWith(".json"));
   expect(
     Object.keys(PLANS)
       .map((release) => `${release}.json`)
       .sort(),
   ).toEqual(records.sort());
 });
-
-// An application for the simulator imports no other example, so it runs again only if a release has changed it.
-const simulated = new Set<string | undefined>();
 
 describe.each(Object.entries(PLANS))("the examples of release %s", (release, plan) => {
   const examples = JSON.parse(readFileSync(new URL(`manuals/${release}.json`, import.meta.url), "utf8")) as Examples;
@@ -69,7 +66,7 @@ describe.each(Object.entries(PLANS))("the examples of release %s", (release, pla
   const tests = names.filter((file) => files[file]?.includes('"node:test"'));
   const apart = [...tests, ...plan.notRun, ...Object.keys(plan.programs)];
 
-  test("they compile, and a wrong one would not", async () => {
+  test("they compile with declarations, and wrong ones would not", async () => {
     const folder = new Folder({ ...files, "wrong.ts": "await client.submit(false);" });
     expect(await folder.compile()).toEqual([expect.stringMatching(/^wrong\.ts.* TS2345/)]);
   });
@@ -88,20 +85,15 @@ describe.each(Object.entries(PLANS))("the examples of release %s", (release, pla
     expect(outputs.at(-1)).toContain(`total ${plan.total}\n`);
   });
 
-  if (tests.length + plan.tests > 0) {
-    test("their own tests pass", async () => {
-      const folder = new Folder({ ...files, "main.js": tests.map((file) => `import "./${file}";`).join("\n") });
-      await buildRulesFor(folder, tests);
-      expect(await outputOf(folder.node("--test-reporter=tap", "main.js"))).toContain(`# pass ${plan.tests}\n`);
-    });
-  }
+  test("their own tests pass", async () => {
+    const folder = new Folder({ ...files, "main.js": tests.map((file) => `import "./${file}";`).join("\n") });
+    await buildRulesFor(folder, tests);
+    expect(await outputOf(folder.node("--test-reporter=tap", "main.js"))).toContain(`# pass ${plan.tests}\n`);
+  });
 
-  if ("examples/log/send.py" in files)
-    test.skipIf(!hasPrograms("python3"))("Python writes and reads a log", () => messageLog(new Folder(files)));
+  test.skipIf(!hasPrograms("python3"))("Python writes and reads a log", () => messageLog(new Folder(files)));
 
   for (const [file, run] of Object.entries(plan.programs)) {
-    if (simulated.has(files[file])) continue;
-    if (file.startsWith("simulator/")) simulated.add(files[file]);
     test(`${file} does what its page says`, () => run(new Folder(files), file));
   }
 });

@@ -1,6 +1,6 @@
 /** Collects the examples of a checkout: the blocks of its pages, its example projects and the project of `narses new`. */
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
@@ -27,7 +27,6 @@ export async function collectExamples(root: string): Promise<Examples> {
     }
   }
   const template = join(root, "packages/cli/src/new/files.ts");
-  if (!existsSync(template)) return examples;
   const { APP, TEST } = (await import(pathToFileURL(template).href)) as Record<"APP" | "TEST", string>;
   return { ...examples, "new/app.ts": APP, "new/app.test.ts": TEST };
 }

@@ -1,14 +1,14 @@
-/** A user's folder with recorded examples, in which `narses` and `@narses/*` are today's code. */
+/** A user's folder with recorded examples, which can import today's `narses` only through its public entries. */
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { createCluster } from "narses";
+import manifest from "../../../package.json" with { type: "json" };
 import { root } from "../../docs/pages.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { reservePorts } from "../../support/ports.ts";
 import { Child } from "../../support/processes.ts";
-import { manifestsOf } from "../exported-names.ts";
 import { userEnvironment } from "../project.ts";
 import type { Examples } from "./collect.ts";
 
@@ -16,11 +16,18 @@ import type { Examples } from "./collect.ts";
 const checkout = (await import(join(root, "packages/narses/build/checkout.mjs"))) as { freshBundle(): Promise<URL> };
 const bundle = await checkout.freshBundle();
 
-const DEPENDENCIES = ["zod", "express", "libsql", "pg", "@types"];
+const { ENTRIES } = (await import(join(root, "packages/narses/build/bundle.mjs"))) as { ENTRIES: object };
+const { writeTypes } = (await import(join(root, "packages/narses/build/types.mjs"))) as {
+  writeTypes: (root: string, outdir: string, entries: object) => Promise<void>;
+};
+
+const DEPENDENCIES = ["zod", "express", "libsql", "pg", "esbuild", "oidc-provider", "openid-client", "@types"];
 
 const TSCONFIG = {
   extends: join(root, "apps/docs/tsconfig.json"),
   compilerOptions: {
+    declaration: true,
+    customConditions: [],
     noUnusedLocals: false,
     noUnusedParameters: false,
     moduleDetection: "force",
@@ -57,13 +64,13 @@ export class Folder {
     cpSync(this.path(from), this.path(to), { recursive: true });
   }
 
-  /** Returns the compiler's errors. `pnpm types` checks the sources, which are not written for the DOM's types. */
+  /** Returns the compiler's errors. */
   async compile(): Promise<readonly string[]> {
+    await writeTypes(root, this.path("node_modules/narses/dist"), ENTRIES);
     this.write("tsconfig.json", JSON.stringify(TSCONFIG));
     const compiler = join(root, "test/node_modules/typescript-native/bin/tsc");
     const { stdout, stderr } = await this.spawn(process.execPath, compiler, "--pretty", "false").ended();
-    const errors = (stdout + stderr).match(/^\S.*/gm) ?? [];
-    return errors.filter((error) => !/^\.\.\/[^(]*\/src\//.test(error));
+    return (stdout + stderr).match(/^\S.*/gm) ?? [];
   }
 
   spawn(program: string, ...args: readonly string[]): Child {
@@ -102,25 +109,19 @@ export class Folder {
       entryPoints: this.#scripts.splice(0),
       outdir: ".",
       outbase: ".",
-      target: "node20",
+      target: "node26",
       write: false,
       logLevel: "error",
     });
     for (const { path, text } of outputFiles) writeFileSync(path, text.replaceAll('.ts"', '.js"'));
   }
 
-  /** Each entry takes its types from the sources, and its code from the bundle. */
+  /** Installs the package's own manifest. Each entry takes its code from the checkout's bundle. */
   #installNarses(): void {
-    for (const { name, home, exports = {} } of manifestsOf(root)) {
-      const entries: Record<string, object> = {};
-      for (const [entry, { "@narses/source": source }] of Object.entries(exports)) {
-        if (source === undefined) continue;
-        const file = `package-${name.replace("@narses/", "")}${entry.slice(1).replaceAll("/", "-")}`;
-        this.write(`node_modules/${name}/${file}.d.ts`, `export * from ${JSON.stringify(join(home, source))};`);
-        this.write(`node_modules/${name}/${file}.js`, `export * from "${bundle.href}${file}.js";`);
-        entries[entry] = { types: `./${file}.d.ts`, default: `./${file}.js` };
-      }
-      this.write(`node_modules/${name}/package.json`, JSON.stringify({ name, type: "module", exports: entries }));
+    this.write("node_modules/narses/package.json", JSON.stringify(manifest));
+    for (const entry of Object.values(manifest.exports)) {
+      if (typeof entry === "string") continue;
+      this.write(`node_modules/narses/${entry.default}`, `export * from "${bundle.href}${basename(entry.default)}";`);
     }
   }
 }

@@ -16,13 +16,12 @@ export async function outputOf(child: Child): Promise<string> {
   return stdout;
 }
 
-/** Other tests use the default ports, so a program's `createCluster` gets free ones. Returns whether it has that call. */
-async function useFreePorts(folder: Folder, file: string): Promise<boolean> {
+/** Other tests use the default ports, so a program's `createCluster` gets free ones. */
+async function useFreePorts(folder: Folder, file: string): Promise<void> {
   const [port] = await reservePorts(4);
   const code = readFileSync(folder.path(file), "utf8");
   const onFreePorts = `((directory, options) => createCluster(directory, { ...options, port: ${port} }))(`;
   folder.write(file, code.replace("createCluster(", onFreePorts));
-  return code.includes("createCluster(");
 }
 
 export const fourCounters: Run = async (folder, file) => {
@@ -30,16 +29,11 @@ export const fourCounters: Run = async (folder, file) => {
   expect(await outputOf(folder.node(file))).toMatch(/^total 5, signed by replicas \d,\d/);
 };
 
-/** The program runs a replica until it is stopped. If it submits nothing itself, the test submits `operation`. */
+/** The program runs a replica until it is stopped, and submits one operation with this result. */
 export const embeddedReplica =
-  (result: unknown, operation?: unknown): Run =>
+  (result: unknown): Run =>
   async (folder, file) => {
-    if (!(await useFreePorts(folder, file))) {
-      await folder.createCluster("cluster");
-      // The pages name the home in two ways.
-      for (const home of ["replica0", "replica-0"]) folder.copy("cluster/replica-0", home);
-      folder.copy("cluster/cluster.json", "cluster.json");
-    }
+    await useFreePorts(folder, file);
     const cluster = folder.path("cluster/cluster.json");
     await buildRulesFor(folder, [file]);
     // The mark shows that the program has come to its end, or to the line at which it waits for the replica's end.
@@ -48,7 +42,6 @@ export const embeddedReplica =
     const program = folder.node(file);
     await program.printed(/^## serving/m);
     await using client = await connect({ cluster });
-    if (operation !== undefined) await client.submit(operation);
     for await (const { operations } of client.blocks({ from: 1, to: 1 }))
       expect(operations).toMatchObject([{ result: { status: "ok", value: result } }]);
     expect(program.isRunning).toBe(true);
@@ -66,29 +59,8 @@ export const ownCommands: Run = async (folder, file) => {
   expect(await outputOf(folder.node(file, "vote", "3", "--dir", "tally"))).toMatch(/^counted in block 1/);
 };
 
-/** The program may subscribe at any time, so the test submits operations until one of them shows. */
-export const subscriber =
-  (app: string, operationOf: (id: string) => unknown): Run =>
-  async (folder, file) => {
-    await using client = await connect({ cluster: await folder.startCluster(app) });
-    folder.copy("cluster/cluster.json", "store/cluster.json");
-    const program = folder.node(file);
-    let count = 0;
-    const submitAndLook = async (): Promise<void> => {
-      await client.submit(operationOf(`item-${count++}`));
-      expect(program.stdout).toMatch(/item-\d/);
-    };
-    await eventually(submitAndLook, { pollMs: 500 });
-  };
-
 export const simulation: Run = async (folder, file) => {
   expect(await outputOf(folder.command(`narses-sim --app ${file} --seeds 1 --faults byzantine`))).toMatch(/ok ×/);
-};
-
-export const failingSimulation: Run = async (folder, file) => {
-  const { status, stdout, stderr } = await folder.command(`narses-sim --app ${file} --seeds 1`).ended();
-  expect(stdout + stderr).toContain("safety (state)");
-  expect(status).toBe(2);
 };
 
 export const auction: Run = async (folder, file) => {
