@@ -1,10 +1,10 @@
 import { availableParallelism } from "node:os";
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { LONG_TESTS, TEST_FOLDERS } from "./test/gate/folders.ts";
 import SLOW from "./test/gate/slow.json" with { type: "json" };
 import { LEFT_OUT } from "./test/gate/platforms.ts";
 
 const conditions = ["@narses/source"];
-const FOLDERS = ["packages/*/test", "apps/*/test", "test", "bench"];
 /**
  * Each of these files runs in a process of its own. They mock modules, keep a whole compiler in memory, or decode so
  * much that the state left by other files would slow them down by minutes.
@@ -31,10 +31,9 @@ const ALONE = [
 
 /**
  * `--mode long` runs only the files named `*.long.test.ts`. `--mode quick` leaves out the slowest of the other files,
- * which the gate runs when a change concerns them.
+ * which the gate runs as checks of their own.
  */
 export default defineConfig(({ mode }) => {
-  const long = FOLDERS.map((folder) => `${folder}/**/*.long.test.ts`);
   // Only a failing test takes this long, even on a busy machine. Projects do not inherit the mode, so each gets it.
   const timeout = mode === "long" ? 600_000 : 300_000;
   // Most files share their workers, because loading the sources for each file takes as long as the tests.
@@ -60,13 +59,13 @@ export default defineConfig(({ mode }) => {
     test: {
       projects:
         mode === "long"
-          ? [project("long", true, long, [])]
+          ? [project("long", true, LONG_TESTS, [])]
           : [
               project(
                 "shared",
                 false,
-                FOLDERS.map((folder) => `${folder}/**/*.test.ts`),
-                [...long, ...ALONE],
+                TEST_FOLDERS.map((folder) => `${folder}/**/*.test.ts`),
+                [...LONG_TESTS, ...ALONE],
               ),
               project("alone", true, ALONE, []),
             ],

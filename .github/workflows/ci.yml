@@ -8,6 +8,11 @@ permissions:
 jobs:
   gate:
     uses: ./.github/workflows/gate.yml
+    with:
+      arguments: --since ${{ github.event.pull_request.base.sha || github.event.before }}
+  shards:
+    if: github.event_name == 'push'
+    uses: ./.github/workflows/shards.yml
   # This job runs what a newcomer types: without root, with Git's CRLF setting, and in an untidy path.
   newcomer:
     strategy:

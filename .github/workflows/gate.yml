@@ -29,10 +29,4 @@ jobs:
             tar -xz -C /opt
           printf "%s\n" /opt/tools/bin /opt/apache-maven-3.10.3/bin >> "$GITHUB_PATH"
       - run: git config --global --add safe.directory '*'
-      # Each run continues the record of the last passing one, so the queue moves on although CI commits nothing.
-      - uses: actions/cache@v4
-        with:
-          path: test/gate/record.tsv
-          key: gate-${{ hashFiles('test/gate/record.tsv') }}-${{ github.run_id }}
-          restore-keys: gate-${{ hashFiles('test/gate/record.tsv') }}-
       - run: .ci/run ${{ inputs.arguments }}

@@ -6,7 +6,11 @@ on:
 permissions:
   contents: read
 jobs:
-  all:
+  search:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
     uses: ./.github/workflows/gate.yml
     with:
-      arguments: --all --fresh
+      arguments: --search --shard ${{ matrix.shard }}/6

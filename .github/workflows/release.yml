@@ -7,6 +7,8 @@ on:
 permissions:
   contents: read
 jobs:
+  shards:
+    uses: ./.github/workflows/shards.yml
   addon:
     strategy:
       matrix:
@@ -26,7 +28,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         with: { name: "addon-${{ matrix.system }}", path: packages/crypto/addon/built, if-no-files-found: error }
   pack:
-    needs: addon
+    needs: [shards, addon]
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v4

@@ -6,8 +6,6 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export const ROOT: string = fileURLToPath(new URL("../../", import.meta.url));
-/** The gate writes this file while it runs, so it is no input of any check. */
-export const RECORD = "test/gate/record.tsv";
 
 /** The files that git tracks or would track, as they are on the disk. */
 export interface Tree {
@@ -47,8 +45,8 @@ export function treeOf(files: ReadonlyMap<string, string | Buffer>): Tree {
 }
 
 export function readTree(): Tree {
-  const files = paths("ls-files", "--cached", "--others", "--exclude-standard").filter(
-    (path) => path !== RECORD && statSync(join(ROOT, path), { throwIfNoEntry: false })?.isFile(),
+  const files = paths("ls-files", "--cached", "--others", "--exclude-standard").filter((path) =>
+    statSync(join(ROOT, path), { throwIfNoEntry: false })?.isFile(),
   );
   return treeOf(new Map(files.map((path) => [path, readFileSync(join(ROOT, path))])));
 }

@@ -1,34 +1,59 @@
-/** Finds what the table of risks has forgotten, and what it names in vain. */
-import type { Check } from "./checks.ts";
-import { namesCheck, startsWithAny } from "./inputs.ts";
-import type { Risk } from "./risks.ts";
+/** Finds the tests that no run would reach, and the names that the gate lists in vain. */
+import { posix } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { parse } from "yaml";
+import type { Tree } from "./checkout.ts";
+import { smallChecks } from "./checks.ts";
+import { LONG_TESTS } from "./folders.ts";
+import { FIXED, isNamedBy } from "./plan.ts";
+import slow from "./slow.json" with { type: "json" };
 
-const TABLE = "test/gate/risks.ts";
+interface Job {
+  readonly with?: { readonly arguments?: string };
+  readonly strategy?: { readonly matrix?: unknown };
+}
 
-/** Returns a message for each gap, which says what to add. */
-export function gapsOf(risks: readonly Risk[], checks: readonly Check[], paths: readonly string[]): readonly string[] {
-  const when = risks.flatMap((risk) => risk.when);
-  const packages = paths.flatMap((path) => /^((?:apps|packages)\/[^/]+\/)package\.json$/.exec(path)?.[1] ?? []);
-  const sourcesOf = (home: string): readonly string[] => paths.filter((path) => path.startsWith(`${home}src/`));
+function strayLongTests({ paths }: Tree): readonly string[] {
+  return paths
+    .filter((path) => /\.long\.test\.\w+$/.test(path))
+    .filter((path) => !LONG_TESTS.some((pattern) => posix.matchesGlob(path, pattern)))
+    .map((path) => `no shard runs ${path}; a long test must match one of ${LONG_TESTS.join(", ")}`);
+}
+
+function staleNames(tree: Tree): readonly string[] {
+  const checks = smallChecks(tree);
+  const fixed = FIXED.filter((entry) => !checks.some((check) => isNamedBy(entry, check)));
+  const missing = slow.filter((path) => !tree.paths.includes(path));
   return [
-    ...packages
-      .filter((home) => !when.some((start) => start.startsWith(home)))
-      .map((home) => `no risk covers the package ${home}; add "${home}src/" to the "when" of a risk in ${TABLE}`),
-    ...packages
-      .filter((home) => when.some((start) => start.startsWith(home)))
-      .flatMap((home) => sourcesOf(home).filter((path) => !startsWithAny(path, when)))
-      .map((path) => `no risk covers ${path}; add it or its folder to the "when" of a risk in ${TABLE}`),
-    ...checks
-      .filter((check) => !check.isCore && check.when === undefined && !risks.some((risk) => namesCheck(risk, check)))
-      .map(
-        ({ name }) => `no risk selects ${name}; add it to the "run" of the risk that it guards against, in ${TABLE}`,
-      ),
-    ...when
-      .filter((start) => !paths.some((path) => startsWithAny(path, [start])))
-      .map((start) => `no file begins with "${start}"; correct or remove that entry in ${TABLE}`),
-    ...risks
-      .flatMap(({ run }) => run)
-      .filter((start) => !checks.some(({ name }) => name.startsWith(start)))
-      .map((start) => `no check begins with "${start}"; correct or remove that entry in ${TABLE}`),
+    ...fixed.map((entry) => `no check is named ${entry}; correct the fixed list in test/gate/plan.ts`),
+    ...missing.map((path) => `${path} does not exist; correct test/gate/slow.json`),
   ];
 }
+
+function hasEveryShard({ with: inputs, strategy }: Job): boolean {
+  const count = /--shard \$\{\{ matrix\.shard \}\}\/(\d+)/.exec(inputs?.arguments ?? "")?.[1];
+  if (count === undefined) return false;
+  return isDeepStrictEqual(strategy?.matrix, { shard: Array.from({ length: Number(count) }, (_, index) => index + 1) });
+}
+
+function missingShards(tree: Tree): readonly string[] {
+  const jobs = tree.paths
+    .filter((path) => posix.matchesGlob(path, ".github/workflows/*.yml"))
+    .flatMap((path) => {
+      const workflow = parse(tree.text(path)) as { readonly jobs: Readonly<Record<string, Job>> };
+      return Object.values(workflow.jobs).map((job) => ({ path, job, flags: job.with?.arguments?.split(" ") ?? [] }));
+    });
+  const incomplete = jobs.filter(({ job, flags }) => flags.includes("--shard") && !hasEveryShard(job));
+  const unused = ["--all", "--search"].filter((flag) => !jobs.some(({ flags }) => flags.includes(flag)));
+  return [
+    ...incomplete.map(({ path }) => `${path} leaves out a shard; its matrix must list every shard from 1 to N`),
+    ...unused.map((flag) => `no workflow in .github/workflows runs .ci/run ${flag}`),
+  ];
+}
+
+/** Returns a message for each gap, which says how to close it. */
+export const gapsOf = (tree: Tree): readonly string[] => [
+  ...strayLongTests(tree),
+  ...staleNames(tree),
+  ...missingShards(tree),
+];

@@ -1,16 +1,10 @@
-/**
- * Every regular expression outside the tests must run in linear time. recheck needs a minute for all of them, so it
- * gets only those that `linear-expressions.json` lacks. EXPRESSIONS_REWRITE=1 adds the ones that pass.
- */
-import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+/** Every regular expression outside the tests must run in linear time. */
+import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { check } from "recheck";
 import ts from "typescript";
 import { expect, test } from "vitest";
-import manifest from "../package.json" with { type: "json" };
-import recorded from "./linear-expressions.json" with { type: "json" };
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const LEFT_OUT = ["node_modules", "dist", "test", "target", "cache", ".temp"];
@@ -69,10 +63,6 @@ async function problemOf({ source, flags }: RegExp): Promise<string | undefined>
   return `needs more than linear time for ${result.attack.pattern}`;
 }
 
-/** A new version of recheck checks everything again. */
-const keyOf = (expression: RegExp): string =>
-  createHash("sha256").update(`${manifest.devDependencies.recheck} ${expression}`).digest("hex").slice(0, 12);
-
 test.each(['digits.replace(/0+$/, "");', 'const ZEROS = String.raw`\\d+`;\nnew RegExp(`${ZEROS}` + "$");'])(
   "the check finds the quadratic expression in %j",
   async (code) => {
@@ -81,23 +71,17 @@ test.each(['digits.replace(/0+$/, "");', 'const ZEROS = String.raw`\\d+`;\nnew R
   },
 );
 
-test("every regular expression runs in linear time", async () => {
+test("every regular expression runs in linear time", { timeout: 900_000 }, async () => {
   const linear = new Set<string>();
-  const known = new Set<string>(recorded);
   const problems: string[] = [];
   for (const path of ["packages", "apps", "bench"].flatMap((folder) => filesUnder(join(ROOT, folder)))) {
     for (const expression of expressionsIn(path, readFileSync(path, "utf8"))) {
-      const key = keyOf(expression);
-      const problem = known.has(key) || linear.has(key) ? undefined : await problemOf(expression);
+      const key = String(expression);
+      const problem = linear.has(key) ? undefined : await problemOf(expression);
       if (problem === undefined) linear.add(key);
       else problems.push(`${relative(ROOT, path)}: ${expression} ${problem}`);
     }
   }
-  if (process.env["EXPRESSIONS_REWRITE"] === "1")
-    writeFileSync(
-      new URL("linear-expressions.json", import.meta.url),
-      `${JSON.stringify([...linear].sort(), null, 2)}\n`,
-    );
   expect(problems).toEqual([]);
   expect(linear.size).toBeGreaterThan(400);
 });

@@ -7,10 +7,18 @@ import { optionsOf } from "./options.ts";
 import { isExpected } from "./skips.ts";
 import { Stages } from "./stages.ts";
 
-test.each(["--fresh", "--seed 1", "--all --seed 0", "--all --since HEAD", "--since nowhere"])(
-  "the gate refuses %s",
-  (args) => expect(() => optionsOf(args.split(" "))).toThrow(RangeError),
-);
+test.each([
+  "--seed 1",
+  "--all --seed 1",
+  "--search --seed 0",
+  "--all --since HEAD",
+  "--all --search",
+  "--since nowhere",
+  "--shard 1/2",
+  "--all --shard 0/2",
+  "--all --shard 3/2",
+  "--all --shard 2",
+])("the gate refuses %s", (args) => expect(() => optionsOf(args.split(" "))).toThrow(RangeError));
 
 test("a skip is not expected in the run that is meant to have the test", () => {
   const addon = { file: "packages/crypto/test/addon.test.ts", name: "the addon > verifies" };
@@ -37,10 +45,9 @@ test("a stage fails if Vitest skips a test unexpectedly, misses a file or report
 test("a command counts as one test, and its output is printed", async () => {
   const printed: string[] = [];
   const stages = new Stages((text) => printed.push(text));
-  const outcomes = [];
   for (const command of [["true"], ["sh", "-c", "echo the reason >&2; exit 3"], ["no-such-program"]] as const)
-    outcomes.push(await stages.run({ name: command[0], command }));
-  expect(outcomes.map(({ hasPassed }) => hasPassed)).toEqual([true, false, false]);
+    await stages.run({ name: command[0], command });
+  expect(stages.failures).toEqual([expect.stringContaining('"sh" ended with 3'), expect.stringContaining("ENOENT")]);
   expect(printed.join("\n")).toContain("the reason");
   expect(stages.summary()).toMatch(/\n1 passed, 2 failed$/);
 });

@@ -1,177 +1,113 @@
-/** Plays several gates in a row on a small invented repository, with a counted clock. */
+/** Tests what each kind of run selects in this checkout, and in changed copies of it. */
 import { expect, test } from "vitest";
-import { treeOf } from "./checkout.ts";
+import { readTree, treeOf, type Tree } from "./checkout.ts";
 import type { Check } from "./checks.ts";
-import type { Options } from "./options.ts";
-import { planOf, SELECTED_SECONDS_MAX, type Job } from "./plan.ts";
-import { runPlan } from "./pool.ts";
-import { Runs } from "./record.ts";
+import { gapsOf } from "./coverage.ts";
+import { optionsOf } from "./options.ts";
+import { planOf, planText, type Plan } from "./plan.ts";
+import { runChecks } from "./pool.ts";
+import slow from "./slow.json" with { type: "json" };
 
-const namesOf = (jobs: readonly Job[]) => jobs.map(({ check }) => check.name).sort();
-const ALL = { seed: 1 };
+const tree = readTree();
+const SHARDS = ".github/workflows/shards.yml";
+const INSTALL = "test/package/install.long.test.ts";
 
-/** Each check but the core is concerned by the source of its name. */
-class Repository {
-  readonly files = new Map([["page.md", ""]]);
-  readonly checks: Check[] = [{ name: "core", command: ["true"], isCore: true }];
-  readonly #seconds: Readonly<Record<string, number>>;
-  record = "";
-  failing = "";
-  #clock = 0;
+const plan = (args: string, from = tree): Plan => planOf(from, optionsOf(args.split(" ").filter(Boolean)));
+const planAfter = (...changed: readonly string[]): Plan => planOf(tree, { kind: "plain", changed, isList: false });
+const namesOf = (of: Plan): readonly string[] => planText(of).split("\n");
 
-  constructor(seconds: Readonly<Record<string, number>>) {
-    this.#seconds = seconds;
-    for (const name of Object.keys(seconds)) {
-      this.files.set(`${name}.ts`, "");
-      this.checks.push({ name, command: ["true"], when: [`${name}.ts`] });
-    }
+/** Returns the checkout with these files. A file without a text is removed. */
+function treeWith(changes: Readonly<Record<string, string | undefined>>): Tree {
+  const files = new Map(tree.paths.map((path) => [path, path.endsWith(".yml") ? tree.text(path) : ""]));
+  for (const [path, text] of Object.entries(changes)) {
+    if (text === undefined) files.delete(path);
+    else files.set(path, text);
   }
-
-  static async passed(seconds: Readonly<Record<string, number>>) {
-    const repository = new Repository(seconds);
-    await repository.gate(0, ALL);
-    return repository;
-  }
-
-  edit(...paths: readonly string[]) {
-    for (const path of paths) this.files.set(path, `${this.files.get(path)}.`);
-  }
-
-  plan(options: Options = {}) {
-    return planOf({ checks: this.checks, risks: [], tree: treeOf(this.files), runs: new Runs(this.record) }, options);
-  }
-
-  /** Runs a gate with one slot, and returns the checks in their order. */
-  async gate(budget: number, options: Options = {}, slowness = 1) {
-    const plan = this.plan(options);
-    const runs = new Runs(this.record);
-    const ran: string[] = [];
-    const end = this.#clock + budget;
-    const run = async ({ check: { name }, inputs }: Job) => {
-      const seconds = (this.#seconds[name] ?? 10) * slowness;
-      this.#clock += seconds;
-      ran.push(name);
-      const date = `${new Date(this.#clock * 1_000).toISOString().slice(0, 19)}Z`;
-      if (name === this.failing) runs.failed(name);
-      else runs.passed({ check: name, size: plan.size, commit: "abc", date, seconds }, inputs);
-      return seconds;
-    };
-    await runPlan(plan, { slots: 1, secondsLeft: () => end - this.#clock, run });
-    this.record = runs.text(new Set(this.checks.map(({ name }) => name)));
-    return ran;
-  }
+  return treeOf(files);
 }
 
-const FOUR = { a: 10, b: 10, c: 10, d: 10 };
-
-test("every change counts until its checks have passed", async () => {
-  const repository = await Repository.passed(FOUR);
-  expect(repository.plan().selected).toEqual([]);
-  repository.edit("c.ts");
-  repository.edit("d.ts", "page.md");
-  expect(namesOf(repository.plan().selected)).toEqual(["c", "d"]);
-  repository.failing = "c";
-  await repository.gate(0);
-  expect(namesOf(repository.plan().selected)).toEqual(["c"]);
-});
-
-test("a check that fails in the queue is due, although nothing has changed", async () => {
-  const repository = await Repository.passed(FOUR);
-  repository.failing = "c";
-  await repository.gate(1_000);
-  expect(namesOf(repository.plan().selected)).toEqual(["c"]);
-});
-
-test("--since selects by its own change", async () => {
-  const repository = await Repository.passed(FOUR);
-  expect(namesOf(repository.plan({ change: { base: "abc", paths: ["b.ts"] } }).selected)).toEqual(["b"]);
+test("this checkout has no stray long test, no stale name and no missing shard", () => {
+  expect(gapsOf(tree)).toEqual([]);
 });
 
 test.each([
-  ["missing", () => ""],
-  ["damaged", (record: string) => record.replaceAll("\t", " ")],
-  ["stale", (record: string) => record.replaceAll(/\t[0-9a-f]{12}\t/g, "\t000000000000\t")],
-])("a %s record makes every check due, and keeps the core", async (_name, spoil) => {
-  const repository = await Repository.passed(FOUR);
-  repository.record = spoil(repository.record);
-  expect((await repository.gate(0)).sort()).toEqual(["a", "b", "c", "core", "d"]);
+  ["a long test among the sources", "packages/core/src/a.long.test.ts", "", /no shard runs packages\/core\/src/],
+  ["a long test in JavaScript", "test/e2e/a.long.test.js", "", /no shard runs test\/e2e\/a/],
+  ["a fixed name without a file", INSTALL, undefined, /no check is named test\/package\/install/],
+  ["a slow test without a file", "bench/test/budgets.test.ts", undefined, /budgets.* correct test\/gate\/slow.json/],
+  ["a matrix that lacks a shard", SHARDS, tree.text(SHARDS).replace(" 3,", ""), /shards.yml leaves out a shard/],
+  ["more shards than the matrix has", SHARDS, tree.text(SHARDS).replace("}}/", "}}/1"), /shards.yml leaves out/],
+  ["a single shard", SHARDS, tree.text(SHARDS).replace("${{ matrix.shard }}/", "1/"), /shards.yml leaves out/],
+  ["no workflow with the shards", SHARDS, undefined, /no workflow .* --all/],
+])("%s is a gap", (_what, path, text, message) => {
+  const added = new Set(gapsOf(treeWith({ [path]: text }))).difference(new Set(gapsOf(tree)));
+  expect([...added]).toEqual([expect.stringMatching(message)]);
 });
 
-test("a merge of two records keeps the later pass of each check", async () => {
-  const repository = await Repository.passed(FOUR);
-  const earlier = repository.record;
-  repository.edit("a.ts");
-  await repository.gate(0);
-  for (const merged of [earlier + repository.record, repository.record + earlier]) {
-    repository.record = merged;
-    expect(repository.plan().selected).toEqual([]);
+test("the plain run has its fixed list, and installs few programs", () => {
+  const fixed = ["the static checks", "npm test", "a few seeds", INSTALL, "test/stored/clusters-0.6.long.test.ts"];
+  expect(namesOf(plan(""))).toEqual(expect.arrayContaining(fixed));
+  expect(plan("").needsAllPrograms).toBe(false);
+});
+
+test.each([
+  ["packages/storage/src/superblock.ts", "packages/storage/"],
+  ["apps/etcd/package.json", "apps/etcd/"],
+  ["test/e2e/cluster.ts", "test/e2e/"],
+  ["bench/src/main.ts", "bench/"],
+])("a change of %s adds the long and slow tests of %s, and no others", (path, folder) => {
+  const testsOf = ({ checks }: Plan): readonly string[] => checks.flatMap(({ tests = [] }) => tests);
+  const own = [...slow, ...tree.paths.filter((file) => file.endsWith(".long.test.ts"))].filter((file) =>
+    file.startsWith(folder),
+  );
+  expect(new Set(testsOf(planAfter(path)))).toEqual(new Set([...testsOf(plan("")), ...own]));
+  expect(planAfter(path).needsAllPrograms).toBe(true);
+});
+
+test("a change outside the packages adds nothing", () => {
+  expect(planAfter("README.md", ".ci/run")).toEqual(plan(""));
+});
+
+test("--all has every long and slow test, also a new one, at the small size", () => {
+  const grown = treeWith({ "packages/new/test/deep/new.long.test.ts": "" });
+  const { checks } = plan("--all", grown);
+  const expected = [...slow, ...grown.paths.filter((path) => path.endsWith(".long.test.ts"))];
+  expect(checks.flatMap(({ tests = [] }) => tests)).toEqual(expect.arrayContaining(expected));
+  expect(checks.filter(({ variables }) => variables?.["NARSES_E2E"] !== undefined)).toEqual([]);
+  const commands = ["the static checks", "npm test", "docs:check", "prove", "sim:ci", "tests with the addon"];
+  expect(namesOf(plan("--all"))).toEqual(expect.arrayContaining(commands));
+});
+
+test("the search has the mutants, and passes its seed to the full sizes", () => {
+  const search = plan("--search --seed 7");
+  expect(namesOf(search)).toEqual(expect.arrayContaining(["chosen mutants", "generated mutants", "fresh seeds"]));
+  const install = search.checks.find(({ name }) => name === INSTALL);
+  expect(install?.variables).toMatchObject({ NARSES_E2E: "full", NARSES_E2E_SEED: "7" });
+});
+
+// Each shard of the search draws its own seed, as it does in the workflow.
+test.each(["--all", "--search"])("each check of %s is in exactly one shard", (flag) => {
+  for (const count of [2, 6, 7]) {
+    const shards = Array.from({ length: count }, (_, index) => plan(`${flag} --shard ${index + 1}/${count}`));
+    expect(shards.flatMap(namesOf).toSorted()).toEqual(namesOf(plan(flag)).toSorted());
   }
 });
 
-test("the remaining time goes to the checks that have waited longest", async () => {
-  const repository = await Repository.passed(FOUR);
-  expect(await repository.gate(30)).toEqual(["core", "a", "b"]);
-  expect(await repository.gate(30)).toEqual(["core", "c", "d"]);
-});
-
-test("a slower machine starts fewer checks of the queue", async () => {
-  const repository = await Repository.passed(FOUR);
-  expect(await repository.gate(55, {}, 2)).toEqual(["core", "a"]);
-});
-
-test("no check is forgotten, even if it never fits and changes take all the time", async () => {
-  const repository = await Repository.passed({ ...FOUR, huge: 5_000 });
-  const ran = new Set<string>();
-  for (let run = 0; run < 4; run++) {
-    repository.edit("a.ts");
-    for (const name of await repository.gate(0)) ran.add(name);
-  }
-  expect([...ran].sort()).toEqual(["a", "b", "c", "core", "d", "huge"]);
-});
-
-test("what a large change leaves over runs first in the next gate", async () => {
-  const half = SELECTED_SECONDS_MAX / 2;
-  const repository = await Repository.passed({ a: half, b: half, c: half, d: half });
-  repository.edit("a.ts", "b.ts", "c.ts", "d.ts");
-  expect(namesOf(repository.plan().postponed)).toEqual(["d"]);
-  expect((await repository.gate(0)).sort()).toEqual(["a", "b", "c", "core"]);
-  repository.edit("a.ts", "b.ts", "c.ts");
-  expect(namesOf(repository.plan().selected)).toContain("d");
-});
-
-test("--all is needed again after any change of code, but not after one of prose", async () => {
-  const repository = await Repository.passed(FOUR);
-  repository.edit("page.md");
-  expect(repository.plan(ALL).selected).toEqual([]);
-  expect(repository.plan({ ...ALL, isFresh: true }).selected).toHaveLength(4);
-  repository.edit("a.ts");
-  await repository.gate(1_000);
-  expect(repository.plan(ALL).selected).toHaveLength(4);
-});
-
-test("--all repeats only the mended check after a change of a long test, and none after new figures", async () => {
-  const repository = new Repository(FOUR);
-  const name = "e.long.test.ts";
-  repository.files.set(name, "").set("bench/figures.json", "").set("helper.ts", "");
-  repository.checks.push({ name, command: ["true"], tests: [name] });
-  await repository.gate(0, ALL);
-  repository.edit(name, "bench/figures.json");
-  expect(namesOf(repository.plan(ALL).selected)).toEqual([name]);
-  repository.edit("helper.ts");
-  expect(repository.plan(ALL).selected).toHaveLength(5);
-});
-
-test("the checks of the stored ports never run at once, and all of them run", async () => {
-  const { checks, files } = new Repository(FOUR);
-  const locking = checks.map((check) => ({ ...check, hasStoredPorts: check.name !== "core" }));
-  const plan = planOf({ checks: locking, risks: [], tree: treeOf(files), runs: new Runs() }, {});
-  const steps: string[] = [];
-  const run = async ({ check }: Job) => {
-    if (check.hasStoredPorts) steps.push("take");
+test("the pool runs each check once, fills its slots, and gives the stored ports to one check at a time", async () => {
+  const checks = ["a", "b", "ports 1", "c", "ports 2", "ports 3", "d"].map(
+    (name): Check => ({ name, command: ["true"], hasStoredPorts: name.startsWith("ports") }),
+  );
+  const begun: string[] = [];
+  const running = new Set<Check>();
+  const most = { checks: 0, withPorts: 0 };
+  await runChecks(checks, 3, async (check) => {
+    begun.push(check.name);
+    running.add(check);
+    most.checks = Math.max(most.checks, running.size);
+    most.withPorts = Math.max(most.withPorts, [...running].filter((other) => other.hasStoredPorts).length);
     await Promise.resolve();
-    if (check.hasStoredPorts) steps.push("release");
-    return 1;
-  };
-  await runPlan(plan, { slots: 3, secondsLeft: () => 0, run });
-  expect(steps).toEqual(Array(4).fill(["take", "release"]).flat());
+    running.delete(check);
+  });
+  expect(begun.toSorted()).toEqual(checks.map(({ name }) => name).toSorted());
+  expect(most).toEqual({ checks: 3, withPorts: 1 });
 });

@@ -1,99 +1,57 @@
-/** Decides which checks a run has. It reads no clock and starts no process. */
+/** Decides what a run does. The plan depends only on the files of the checkout and on the arguments. */
+import { posix } from "node:path";
 import type { Tree } from "./checkout.ts";
-import type { Check } from "./checks.ts";
-import { concerns, standsAlone } from "./inputs.ts";
+import { homeOf, searchChecks, smallChecks, type Check } from "./checks.ts";
 import type { Options } from "./options.ts";
-import type { Runs, Size } from "./record.ts";
-import type { Risk } from "./risks.ts";
+import { heaviestFirst, shardOf } from "./shards.ts";
 
-export interface Job {
-  readonly check: Check;
-  /** The hash of the files that concern the check, at each size. */
-  readonly inputs: Readonly<Record<Size, string>>;
-  readonly seconds: number;
-  /** The date of the last run. It is empty for a check that has never run. */
-  readonly date: string;
-}
+/** Every plain run has these checks, after the static checks and `npm test`. An entry may hold a `*`. */
+export const FIXED: readonly string[] = [
+  "a few seeds",
+  "test/stored/clusters*.long.test.ts",
+  "test/releases/rolling-upgrade.long.test.ts",
+  "test/package/install.long.test.ts",
+  "test/package/manuals.long.test.ts",
+  "apps/ledger/test/recommended.long.test.ts",
+  // Any source can change the counted costs, or gain a slow regular expression.
+  "bench (slow tests)",
+  "test/gate (slow tests)",
+];
 
 export interface Plan {
-  readonly size: Size;
-  readonly core: readonly Job[];
-  /** The checks that the change concerns. */
-  readonly selected: readonly Job[];
-  /** The change concerns these too, but they exceed the limit. They stay due for the next run. */
-  readonly postponed: readonly Job[];
-  /** The check that has waited longest. It runs even if no time is left, so that large changes cannot starve it. */
-  readonly oldest: readonly Job[];
-  /** The other checks, longest unrun first. */
-  readonly queue: readonly Job[];
-}
-
-export interface Facts {
+  readonly hasStaticChecks: boolean;
+  readonly hasQuickTests: boolean;
+  /** The fixed list needs only a few of the programs that `.ci/programs` can install. */
+  readonly needsAllPrograms: boolean;
+  /** The checks begin in this order. */
   readonly checks: readonly Check[];
-  readonly risks: readonly Risk[];
-  readonly tree: Tree;
-  readonly runs: Runs;
 }
 
-/** Three checks run at a time on two cores. With the core, this much keeps the gate within 25 minutes. */
-export const SELECTED_SECONDS_MAX = 3_000;
-const UNMEASURED_SECONDS = 60;
+export const isNamedBy = (entry: string, { name }: Check): boolean => posix.matchesGlob(name, entry);
 
-const longestUnrunFirst = (a: Job, b: Job): number => a.date.localeCompare(b.date) || a.seconds - b.seconds;
+const isFixed = (check: Check): boolean => FIXED.some((entry) => isNamedBy(entry, check));
 
-function jobOf(check: Check, size: Size, { risks, tree, runs }: Facts, options: Options): Job & { isDue: boolean } {
-  const isConcerned = concerns(check, risks, tree);
-  const concerning = tree.paths.filter(isConcerned);
-  // A release needs every check on its own code, so only files that the check cannot read may differ.
-  const inputs = {
-    small: tree.hash(concerning),
-    full: tree.hash([...tree.paths.filter((path) => !standsAlone(path)), ...concerning]),
-  };
-  const last = runs.of(check.name, size);
-  const seconds = (last ?? runs.of(check.name, "small"))?.seconds ?? UNMEASURED_SECONDS;
-  const isDue = options.change?.paths.some(isConcerned) ?? (options.isFresh === true || last?.inputs !== inputs[size]);
-  return { check, inputs, seconds, date: last?.date ?? "", isDue };
-}
-
-export function planOf(facts: Facts, options: Options): Plan {
-  const size = options.seed === undefined ? "small" : "full";
-  const jobs = facts.checks.map((check) => jobOf(check, size, facts, options)).sort(longestUnrunFirst);
-  const core = jobs.filter(({ check }) => check.isCore);
-  const others = jobs.filter(({ check }) => !check.isCore);
-  const due = others.filter(({ isDue }) => isDue);
-  if (size === "full") return { size, core, selected: due, postponed: [], oldest: [], queue: [] };
-
-  let seconds = 0;
-  const selected = due.filter((job) => (seconds += job.seconds) <= SELECTED_SECONDS_MAX || job === due[0]);
-  const postponed = due.slice(selected.length);
-  const rest = others.filter((job) => !selected.includes(job));
-  const queue = rest.slice(1).sort((a, b) => Number(b.isDue) - Number(a.isDue));
+export function planOf(tree: Tree, options: Options): Plan {
+  if (options.kind === "plain") {
+    const homes = new Set<string | undefined>(options.changed.map(homeOf));
+    const checks = heaviestFirst(smallChecks(tree).filter((check) => isFixed(check) || homes.has(check.home)));
+    return { hasStaticChecks: true, hasQuickTests: true, needsAllPrograms: !checks.every(isFixed), checks };
+  }
+  const checks = options.kind === "all" ? smallChecks(tree) : searchChecks(tree, options.seed);
+  const isFirst = options.shard.number === 1;
   return {
-    size,
-    core,
-    selected,
-    postponed: postponed.filter((job) => job !== rest[0]),
-    oldest: rest.slice(0, 1),
-    queue,
+    hasStaticChecks: isFirst && options.kind === "all",
+    // The search has the quick tests too, because their fuzzers take its seed.
+    hasQuickTests: isFirst,
+    needsAllPrograms: true,
+    checks: shardOf(checks, options.shard),
   };
 }
 
-function listOf(title: string, jobs: readonly Job[]): readonly string[] {
-  const lines = jobs.map(({ seconds, check }) => `${String(seconds).padStart(6)} s  ${check.name}`);
-  return jobs.length === 0 ? [] : [title, ...lines];
-}
-
-const QUEUE_SHOWN = 10;
-
-export function planText({ core, selected, postponed, oldest, queue }: Plan): string {
-  const waiting = [...oldest, ...queue];
+export function planText({ hasStaticChecks, hasQuickTests, checks }: Plan): string {
   return [
-    ...listOf("The core has the static checks, npm test, and these checks:", core),
-    ...listOf("The change selects these checks:", selected),
-    ...listOf(`The limit of one run leaves out ${postponed.length} more that the change concerns:`, postponed),
-    ...listOf(
-      `That leaves out ${waiting.length} checks. They get the remaining minutes, beginning with these:`,
-      waiting.slice(0, QUEUE_SHOWN),
-    ),
+    ...(hasStaticChecks ? ["the static checks"] : []),
+    ...(hasQuickTests ? ["npm test"] : []),
+    ...checks.map(({ name }) => name),
   ].join("\n");
 }

@@ -14,11 +14,6 @@ export interface Stage {
   readonly tests?: readonly string[];
 }
 
-export interface Outcome {
-  readonly hasPassed: boolean;
-  readonly seconds: number;
-}
-
 /** Returns the exit status, the signal, or the reason why the command did not start. */
 async function endingOf({ command: [program, ...args] }: Stage, env: NodeJS.ProcessEnv, log: string): Promise<unknown> {
   const output = openSync(log, "w");
@@ -45,7 +40,7 @@ export class Stages {
   }
 
   /** Prints the output when the stage ends, because several stages run at a time. */
-  async run(stage: Stage): Promise<Outcome> {
+  async run(stage: Stage): Promise<void> {
     const directory = mkdtempSync(join(tmpdir(), "narses-gate-"));
     const [log, report] = [join(directory, "log"), join(directory, "report.json")];
     const env = { ...process.env, ...stage.variables, ...(stage.tests && { NARSES_TEST_REPORT: report }) };
@@ -62,7 +57,6 @@ export class Stages {
     const verdict = failures.length === 0 ? "passed" : "FAILED";
     this.#print(`${readFileSync(log, "utf8").trimEnd()}\n${verdict} ${stage.name} after ${seconds.toFixed(0)} s`);
     rmSync(directory, { recursive: true });
-    return { hasPassed: failures.length === 0, seconds };
   }
 
   /** Counts the tests of a report, and returns their failures. An unexpected skip is a failure. */
