@@ -243,9 +243,6 @@ importers:
       '@narses/client':
         specifier: workspace:*
         version: link:../packages/client
-      '@narses/complexity':
-        specifier: workspace:*
-        version: link:../packages/complexity
       '@narses/core':
         specifier: workspace:*
         version: link:../packages/core
@@ -261,6 +258,9 @@ importers:
       '@narses/host':
         specifier: workspace:*
         version: link:../packages/host
+      '@narses/lab':
+        specifier: workspace:*
+        version: link:../packages/lab
       '@narses/ledger':
         specifier: workspace:*
         version: link:../apps/ledger
@@ -349,9 +349,6 @@ importers:
       '@narses/client':
         specifier: workspace:*
         version: link:../client
-      '@narses/complexity':
-        specifier: workspace:*
-        version: link:../complexity
       '@narses/core':
         specifier: workspace:*
         version: link:../core
@@ -373,18 +370,12 @@ importers:
       '@narses/network':
         specifier: workspace:*
         version: link:../network
-      '@narses/playground':
-        specifier: workspace:*
-        version: link:../playground
       '@narses/rules':
         specifier: workspace:*
         version: link:../rules
       '@narses/runtime':
         specifier: workspace:*
         version: link:../runtime
-      '@narses/scenarios':
-        specifier: workspace:*
-        version: link:../scenarios
       '@narses/simulator':
         specifier: workspace:*
         version: link:../simulator
@@ -419,27 +410,6 @@ importers:
       '@narses/membership':
         specifier: workspace:*
         version: link:../membership
-      '@narses/wire':
-        specifier: workspace:*
-        version: link:../wire
-
-  packages/complexity:
-    dependencies:
-      '@narses/core':
-        specifier: workspace:*
-        version: link:../core
-      '@narses/crypto':
-        specifier: workspace:*
-        version: link:../crypto
-      '@narses/paxos':
-        specifier: workspace:*
-        version: link:../paxos
-      '@narses/pbft':
-        specifier: workspace:*
-        version: link:../pbft
-      '@narses/raft':
-        specifier: workspace:*
-        version: link:../raft
       '@narses/wire':
         specifier: workspace:*
         version: link:../wire
@@ -639,6 +609,58 @@ importers:
         specifier: 2.12.2
         version: 2.12.2(@opentelemetry/api@1.10.0)
 
+  packages/lab:
+    dependencies:
+      '@narses/cli':
+        specifier: workspace:*
+        version: link:../cli
+      '@narses/client':
+        specifier: workspace:*
+        version: link:../client
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../core
+      '@narses/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../host
+      '@narses/network':
+        specifier: workspace:*
+        version: link:../network
+      '@narses/paxos':
+        specifier: workspace:*
+        version: link:../paxos
+      '@narses/pbft':
+        specifier: workspace:*
+        version: link:../pbft
+      '@narses/raft':
+        specifier: workspace:*
+        version: link:../raft
+      '@narses/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      '@narses/scenarios':
+        specifier: workspace:*
+        version: link:../scenarios
+      '@narses/simulator':
+        specifier: workspace:*
+        version: link:../simulator
+      '@narses/wire':
+        specifier: workspace:*
+        version: link:../wire
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
+    devDependencies:
+      '@preact/signals':
+        specifier: 2.12.0
+        version: 2.12.0(preact@11.3.0)
+      preact:
+        specifier: 11.3.0
+        version: 11.3.0
+
   packages/membership:
     dependencies:
       '@narses/core':
@@ -717,6 +739,9 @@ importers:
       '@narses/host':
         specifier: workspace:*
         version: link:../host
+      '@narses/lab':
+        specifier: workspace:*
+        version: link:../lab
       '@narses/mirror':
         specifier: workspace:*
         version: link:../mirror
@@ -807,28 +832,6 @@ importers:
         specifier: workspace:*
         version: link:../core
 
-  packages/playground:
-    dependencies:
-      '@narses/complexity':
-        specifier: workspace:*
-        version: link:../complexity
-      '@narses/core':
-        specifier: workspace:*
-        version: link:../core
-      '@narses/scenarios':
-        specifier: workspace:*
-        version: link:../scenarios
-      esbuild:
-        specifier: 0.28.2
-        version: 0.28.2
-    devDependencies:
-      '@preact/signals':
-        specifier: 2.12.0
-        version: 2.12.0(preact@11.3.0)
-      preact:
-        specifier: 11.3.0
-        version: 11.3.0
-
   packages/raft:
     dependencies:
       '@narses/core':
@@ -837,24 +840,6 @@ importers:
       '@narses/crash':
         specifier: workspace:*
         version: link:../crash
-
-  packages/replica:
-    dependencies:
-      '@narses/client':
-        specifier: workspace:*
-        version: link:../client
-      '@narses/core':
-        specifier: workspace:*
-        version: link:../core
-      '@narses/execution':
-        specifier: workspace:*
-        version: link:../execution
-      '@narses/host':
-        specifier: workspace:*
-        version: link:../host
-      '@narses/runtime':
-        specifier: workspace:*
-        version: link:../runtime
 
   packages/rules:
     dependencies:

@@ -17,8 +17,6 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   paxos: ["core", "crash"],
   raft: ["core", "crash"],
   scenarios: ["core", "paxos", "pbft", "raft"],
-  complexity: ["core", "crypto", "wire", "pbft", "paxos", "raft"],
-  playground: ["core", "scenarios", "complexity/theory"],
   storage: ["core", "crypto", "wire"],
   network: ["core"],
   membership: ["core", "crypto", "wire"],
@@ -28,8 +26,6 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   runtime: ["core", "crypto", "wire", "pbft", "paxos", "raft", "storage", "network", "client", "execution"],
   gateway: ["core", "crypto", "wire", "storage", "network", "client"],
   host: ["gateway", "core", "crypto", "wire", "storage", "network", "client", "execution", "runtime"],
-  // It only re-exports, so that programs written against release 0.2 keep their imports.
-  replica: ["core", "client", "execution", "runtime", "host"],
   mirror: ["core", "crypto", "wire", "storage", "client", "execution", "runtime"],
   // The simulator runs a replica as it ships, so it stands above it; only by the entries that load no LevelDB, libp2p,
   // pino or prom-client.
@@ -64,9 +60,22 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "mirror",
     "simulator",
     "gateway",
+    "rules",
+  ],
+  lab: [
+    "cli",
+    "client",
+    "core",
+    "crypto",
+    "host",
+    "network",
+    "paxos",
+    "pbft",
+    "raft",
+    "runtime",
     "scenarios",
-    "complexity",
-    "playground",
+    "simulator",
+    "wire",
     "rules",
   ],
   connect: ["core", "crypto", "network", "client", "host", "mirror"],
@@ -88,6 +97,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "mirror",
     "simulator",
     "cli",
+    "lab",
     "rules",
   ],
 };
@@ -95,7 +105,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "storage/portable",
   "network/frames",
-  "complexity/theory",
+  "lab/load",
   "connect/anywhere",
   "coordination/gateway",
   "coordination/machine",
@@ -147,7 +157,7 @@ function filesUnder(dir: string): readonly string[] {
 const packages = Object.keys(MAY_IMPORT);
 const sources = [
   ...packages.flatMap((p) => filesUnder(join(root, "packages", p, "src"))),
-  ...filesUnder(join(root, "packages/playground/page")),
+  ...filesUnder(join(root, "packages/lab/page")),
   ...filesUnder(join(root, "apps/ledger/src")),
   ...filesUnder(join(root, "apps/kv/src")),
   ...filesUnder(join(root, "apps/etcd/src")),
@@ -397,7 +407,7 @@ describe("tidy", () => {
     const minters = sources.filter((path) => /\bmintVerified\(/.test(text(path))).map(name);
     for (const path of minters)
       expect(path).toMatch(
-        /^packages\/(runtime\/src\/intake\/(verify|admission)|simulator\/src\/|complexity\/src\/clusters\/|scenarios\/src\/(raft|pbft)-stage)/,
+        /^packages\/(runtime\/src\/intake\/(verify|admission)|simulator\/src\/|lab\/src\/complexity\/clusters\/|scenarios\/src\/(raft|pbft)-stage)/,
       );
   });
 

@@ -1,7 +1,7 @@
 /** Lists the benchmarks, runs them and reports their results. */
 import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { observeEnvironment, resultOf, type BenchResult, type Outcome } from "@narses/complexity";
+import { observeEnvironment, resultOf, type BenchResult, type Outcome } from "@narses/lab";
 import { commit } from "./commit.ts";
 import { furtherCounts } from "./complexity/run.ts";
 import { figures } from "./figures/figures.ts";

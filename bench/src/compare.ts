@@ -4,7 +4,7 @@
  */
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { describeEnvironment, type Environment, figure, type Metric, type StoredResult } from "@narses/complexity";
+import { describeEnvironment, type Environment, figure, type Metric, type StoredResult } from "@narses/lab";
 
 function load(path: string): StoredResult {
   const file = statSync(path).isDirectory() ? join(path, "result.json") : path;

@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { BenchResult, Outcome } from "@narses/complexity";
+import type { BenchResult, Outcome } from "@narses/lab";
 import { EXIT } from "@narses/core";
 
 const NARSES = fileURLToPath(new URL("../../packages/narses/bin/narses.js", import.meta.url));

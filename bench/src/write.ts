@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Resvg } from "@resvg/resvg-js";
-import { renderHtml, renderMarkdown, renderPlots, type BenchResult, type StoredResult } from "@narses/complexity";
+import { renderHtml, renderMarkdown, renderPlots, type BenchResult, type StoredResult } from "@narses/lab";
 
 /** Leaves the plots out of the JSON, because the tables already hold their data. */
 const withoutPlots = (result: BenchResult): StoredResult => ({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Outcome } from "@narses/complexity";
+import type { Outcome } from "@narses/lab";
 import { combineRuns } from "../src/figures/runs.ts";
 
 const runOf = (value: number, note = "etcd had version 3.4."): Outcome => ({

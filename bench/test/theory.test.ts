@@ -1,6 +1,6 @@
 /** Tests the closed forms that the benchmarks are checked against, and the protobuf reader for etcd's answers. */
 import { describe, expect, test } from "vitest";
-import { basicPaxosCase, Checks, multiPaxosCase, normalCase, pathHashes, raftCase, shapeOf } from "@narses/complexity";
+import { basicPaxosCase, Checks, multiPaxosCase, normalCase, pathHashes, raftCase, shapeOf } from "@narses/lab";
 import { crash } from "../src/complexity/crash/scenarios.ts";
 import { normal } from "../src/complexity/scenarios.ts";
 import { field, fields } from "../src/load/grpc.ts";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { StoredResult } from "@narses/complexity";
+import type { StoredResult } from "@narses/lab";
 import { readFigures } from "../src/figures/pages.ts";
 
 const MAIN = fileURLToPath(new URL("../src/main.ts", import.meta.url));

@@ -7,8 +7,8 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import axe from "axe-core";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { type Bug, BUGS, sourceWith } from "../../packages/cli/test/sketch-bugs.ts";
-import { SETUPS } from "../../packages/playground/src/model/setups.ts";
+import { type Bug, BUGS, sourceWith } from "../../packages/lab/test/sketch-bugs.ts";
+import { SETUPS } from "../../packages/lab/src/playground/model/setups.ts";
 import { findChromium, launchChromium } from "./chromium.ts";
 
 const chromium = findChromium();

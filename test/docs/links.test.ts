@@ -67,7 +67,7 @@ test("the navigation lists every page of the manual once", () => {
 });
 
 test("every runbook that an alert names exists", () => {
-  const alerts = readFileSync(join(root, "packages/replica/monitoring/alerts.yml"), "utf8");
+  const alerts = readFileSync(join(root, "packages/host/monitoring/alerts.yml"), "utf8");
   const runbooks = [...alerts.matchAll(/^ *runbook: "?([\w/.-]+)/gm)].map(([, path = ""]) => path);
   expect(runbooks).toHaveLength(alerts.match(/- alert: /g)?.length ?? -1);
   expect(runbooks.filter((path) => !pages.includes(path))).toEqual([]);

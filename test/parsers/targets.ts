@@ -18,7 +18,7 @@ import { OP, readGreeting, readRequest } from "../../apps/zookeeper/src/protocol
 import { parseExactJson } from "../../packages/gateway/src/http/exact-json.ts";
 import { FrameReader } from "../../packages/network/src/framing/frame-reader.ts";
 import { NoiseReader } from "../../packages/network/src/libp2p/noise-reader.ts";
-import { LinkError, readLink } from "../../packages/playground/src/model/link.ts";
+import { LinkError, readLink } from "../../packages/lab/src/playground/model/link.ts";
 import { decodePayload, encodePayload } from "../../packages/wire/src/index.ts";
 import { frames } from "../../packages/wire/test/support/samples.ts";
 

@@ -1,5 +1,5 @@
 /** Counts what `narses bench complexity` does not: merged votes, reads, basic Paxos and state transfers. */
-import { Checks, ENGINES, type Outcome, type Plot, type Table } from "@narses/complexity";
+import { Checks, ENGINES, type Outcome, type Plot, type Table } from "@narses/lab";
 import { byLength, type Length } from "../presets.ts";
 import { crash } from "./crash/scenarios.ts";
 import { normal, pipeline } from "./scenarios.ts";

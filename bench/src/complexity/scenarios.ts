@@ -12,7 +12,7 @@ import {
   type Cost,
   type PhaseCount,
   type Tally,
-} from "@narses/complexity";
+} from "@narses/lab";
 
 /** Bytes of an encoded operation in every scenario here. */
 export const PAYLOAD_BYTES = 128;

@@ -4,7 +4,7 @@
 import { defineStateMachine } from "@narses/core";
 import type { StateCheckpoint } from "@narses/storage";
 import { TAG } from "@narses/wire";
-import { transferCase, type Checks, type StateShape } from "@narses/complexity";
+import { transferCase, type Checks, type StateShape } from "@narses/lab";
 import { WholeCluster, type Frame } from "./whole-cluster.ts";
 
 /** Every operation writes a key of its own. */

@@ -1,7 +1,7 @@
 /** Runs `bench figures`, which measures every figure of the manual and stores them in one result file. */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { observeEnvironment, type Outcome } from "@narses/complexity";
+import { observeEnvironment, type Outcome } from "@narses/lab";
 import { commit } from "../commit.ts";
 import type { BenchOptions } from "../load/shapes.ts";
 import { byLength } from "../presets.ts";

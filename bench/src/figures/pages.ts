@@ -1,7 +1,7 @@
 /** Generates the manual's tables and plots, and the README's headline, from the one result file. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { markdownTable, renderPlots, resultOf, type Environment, type Plot, type Table } from "@narses/complexity";
+import { markdownTable, renderPlots, resultOf, type Environment, type Plot, type Table } from "@narses/lab";
 import { ROOT } from "../load/variant.ts";
 
 export const FIGURES_FILE: string = join(ROOT, "bench/figures.json");

@@ -1,5 +1,5 @@
 /** Lists the parts of `bench figures` and `bench ratios`, and runs them so that one failure does not lose the others. */
-import { markdownTable, type Cell, type Outcome } from "@narses/complexity";
+import { markdownTable, type Cell, type Outcome } from "@narses/lab";
 import { consulService } from "../load/consul-service.ts";
 import { distance } from "../load/distance.ts";
 import { etcdService } from "../load/etcd-service.ts";

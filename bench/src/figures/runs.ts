@@ -1,5 +1,5 @@
 /** Combines whole runs of one benchmark, so that each figure is their median with their range. */
-import { figure, median, type Cell, type Outcome, type Plot, type Table } from "@narses/complexity";
+import { figure, median, type Cell, type Outcome, type Plot, type Table } from "@narses/lab";
 
 /** Groups the first items of all runs, then the second items, and so on. */
 function across<T>(runs: readonly (readonly T[])[]): (readonly [T, ...T[]])[] {

@@ -6,7 +6,7 @@ import { request, type IncomingMessage } from "node:http";
 import { json } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { NarsesError } from "@narses/core";
-import type { LoadClient } from "@narses/cli/load";
+import type { LoadClient } from "@narses/lab/load";
 
 const POLL_MS = 10;
 /** The number of keys that the transactions write in turn. */

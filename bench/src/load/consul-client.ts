@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { Agent, request, type IncomingMessage } from "node:http";
 import { text } from "node:stream/consumers";
 import { NarsesError } from "@narses/core";
-import type { LoadClient } from "@narses/cli/load";
+import type { LoadClient } from "@narses/lab/load";
 
 export const WATCHERS = 1_000;
 const KEYS = 1_000;

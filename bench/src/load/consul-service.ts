@@ -1,7 +1,7 @@
 /** Runs `bench consul`, which compares `narses-consul` with three Consul servers. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Outcome } from "@narses/complexity";
+import type { Outcome } from "@narses/lab";
 import { takesLoad, WATCHERS } from "./consul-client.ts";
 import { versionOf, type Peer } from "./peer.ts";
 import { servicePeer } from "./service-peer.ts";

@@ -2,7 +2,7 @@
  * Measures the latency of one operation at a time over a delayed network. It compares the message delays that an
  * operation waits for with the protocol's minimum.
  */
-import type { Cell, Metric, Outcome } from "@narses/complexity";
+import type { Cell, Metric, Outcome } from "@narses/lab";
 import { isInterrupted, runPart } from "../presets.ts";
 
 const DELAYS_MS = [0, 50];

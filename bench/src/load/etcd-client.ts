@@ -3,7 +3,7 @@
  * transaction.
  */
 import { field, fields, GrpcConnection } from "./grpc.ts";
-import type { LoadClient } from "@narses/cli/load";
+import type { LoadClient } from "@narses/lab/load";
 
 const KEY = 1;
 const VALUE = 2;

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { Client, credentials } from "@grpc/grpc-js";
 import { NarsesError } from "@narses/core";
-import type { LoadClient } from "@narses/cli/load";
+import type { LoadClient } from "@narses/lab/load";
 import { field, fields } from "./grpc.ts";
 
 export const KEYS = 1_000;

@@ -1,5 +1,5 @@
 /** Runs `bench etcd`, which compares the CPU time of `narses-etcd` with that of three etcd servers. */
-import { figure, type Outcome } from "@narses/complexity";
+import { figure, type Outcome } from "@narses/lab";
 import { isLeader } from "./etcd-client.ts";
 import { KEYS } from "./etcd-keys-client.ts";
 import { ETCD } from "./etcd.ts";

@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { figure, median, type Outcome } from "@narses/complexity";
+import { figure, median, type Outcome } from "@narses/lab";
 import { Bank } from "./bank.ts";
 import { BASELINES, RATIOS } from "./ratios.ts";
 import { endedChildrenUs } from "./sample.ts";

@@ -1,5 +1,5 @@
 /** The child process that runs the clients, so their CPU time is measured apart from the replicas'. */
-import { generate, type LoadClient } from "@narses/cli/load";
+import { generate, type LoadClient } from "@narses/lab/load";
 import { connect, type AppClient, type ConnectOptions } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
 import { hasher, signingKeyFromSeed, generateSeed } from "@narses/crypto";

@@ -1,5 +1,5 @@
 /** Defines the load generator's requests and reports. They are plain data, because they cross a process boundary. */
-import type { Load } from "@narses/cli/load";
+import type { Load } from "@narses/lab/load";
 import type { ClusterConfig } from "@narses/core";
 
 export interface OpenRequest {
@@ -34,7 +34,7 @@ export interface LoadRequest extends Load {
   readonly reads?: "ordered" | "mirror" | "peer" | "event" | "dns";
 }
 
-export type { LoadReport } from "@narses/cli/load";
+export type { LoadReport } from "@narses/lab/load";
 
 export interface BaselineRequest {
   readonly payloadBytes: number;

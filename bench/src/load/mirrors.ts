@@ -3,7 +3,7 @@
  * The cases take turns on one cluster, so a change in the machine's load affects them alike.
  */
 import { NarsesError } from "@narses/core";
-import { figure, median, type Metric, type Outcome } from "@narses/complexity";
+import { figure, median, type Metric, type Outcome } from "@narses/lab";
 import type { FollowRequest, LoadRequest } from "./load-spec.ts";
 import { withStage, type BenchOptions } from "./shapes.ts";
 import { Stage, type Usage } from "./stage.ts";

@@ -1,5 +1,5 @@
 /** Reports this checkout relative to the release in `--baseline`. */
-import { figure, type Section } from "@narses/complexity";
+import { figure, type Section } from "@narses/lab";
 import { FIGURES, type Rounds } from "./rounds.ts";
 import { BASELINE, THIS } from "./variant.ts";
 

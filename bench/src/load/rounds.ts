@@ -1,5 +1,5 @@
 /** Holds what several systems have measured under one load, and reports their warm-up. */
-import { figure, median, type Metric, type Section } from "@narses/complexity";
+import { figure, median, type Metric, type Section } from "@narses/lab";
 import type { WarmUp } from "./warm-up.ts";
 
 type Figure = "rate" | "cpuUs" | "serversUs" | "mainThreadUs" | "p50" | "p99" | "rssMb" | "totalRssMb";

@@ -1,6 +1,6 @@
 /** Measures a service beside the system that it replaces. */
 import { NarsesError } from "@narses/core";
-import type { BenchResult, Metric } from "@narses/complexity";
+import type { BenchResult, Metric } from "@narses/lab";
 import type { LoadRequest } from "./load-spec.ts";
 import { PeerCluster, type Peer } from "./peer.ts";
 import { BASELINES } from "./ratios.ts";

@@ -1,5 +1,5 @@
 /** Runs `bench peers`, in which PBFT, Raft, etcd and CometBFT take turns under the same three loads. */
-import { median, type Metric, type Outcome, type Table } from "@narses/complexity";
+import { median, type Metric, type Outcome, type Table } from "@narses/lab";
 import { COMET_BFT } from "./cometbft.ts";
 import { ETCD } from "./etcd.ts";
 import { PeerCluster, versionOf } from "./peer.ts";

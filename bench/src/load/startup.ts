@@ -3,7 +3,7 @@
  * is already running.
  */
 import { rmSync } from "node:fs";
-import { median, type Outcome } from "@narses/complexity";
+import { median, type Outcome } from "@narses/lab";
 import { createHomes } from "./homes.ts";
 import type { Child } from "./ipc.ts";
 import type { LoadReport, LoadRequest, OpenRequest } from "./load-spec.ts";

@@ -1,5 +1,5 @@
 /** Measures the benchmarks' application without replication, in one process. */
-import type { Cell, Outcome } from "@narses/complexity";
+import type { Cell, Outcome } from "@narses/lab";
 import type { BaselineReport, BaselineRequest } from "./load-spec.ts";
 import type { Program } from "./program.ts";
 import { loadChild } from "./stage.ts";

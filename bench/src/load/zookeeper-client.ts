@@ -2,7 +2,7 @@
 import { connect, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { NarsesError } from "@narses/core";
-import type { LoadClient } from "@narses/cli/load";
+import type { LoadClient } from "@narses/lab/load";
 
 const NODES = 1_000;
 const TIMEOUT_MS = 40_000;

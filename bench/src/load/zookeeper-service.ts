@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Outcome, Table } from "@narses/complexity";
+import type { Outcome, Table } from "@narses/lab";
 import type { Peer } from "./peer.ts";
 import type { Rounds } from "./rounds.ts";
 import { servicePeer } from "./service-peer.ts";

@@ -1,5 +1,5 @@
 /** Runs `bench growth`, which follows the costs of one replica of the ledger up to five million payments. */
-import { figure, type Outcome, type Table } from "@narses/complexity";
+import { figure, type Outcome, type Table } from "@narses/lab";
 import { byLength, type Length } from "../presets.ts";
 import { costsOf, measureInLockStep, overlapped, submitOpening, type Costs } from "./lock-step.ts";
 import { Solo } from "./solo.ts";

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { figure, markdownTable, type Outcome, type Table } from "@narses/complexity";
+import { figure, markdownTable, type Outcome, type Table } from "@narses/lab";
 import { hasher } from "@narses/crypto";
 import { BUCKET_BITS_DEFAULT, bucketOf } from "@narses/storage";
 import { Child } from "../load/ipc.ts";

@@ -1,6 +1,6 @@
 /** Runs `bench replay`, which compares what the same slots of real applications cost one executor of each variant. */
 import { join } from "node:path";
-import { Checks, markdownTable, type Metric, type Outcome, type Table } from "@narses/complexity";
+import { Checks, markdownTable, type Metric, type Outcome, type Table } from "@narses/lab";
 import { CONTROL, RATIOS } from "../load/ratios.ts";
 import { ROOT, THIS, variantsOf, type Variant, type VariantFlags } from "../load/variant.ts";
 import { byLength, type Length } from "../presets.ts";

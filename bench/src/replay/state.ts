@@ -3,7 +3,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { freePorts } from "@narses/cli";
-import { figure, type Metric, type Outcome } from "@narses/complexity";
+import { figure, type Metric, type Outcome } from "@narses/lab";
 import { NarsesError } from "@narses/core";
 import type { Meta } from "@narses/etcd/state-machine";
 import { ratiosOfValues } from "../load/ratios.ts";

@@ -1,6 +1,6 @@
 /** Runs `bench worst`: it sends the most expensive valid requests, while a second client measures how long it waits. */
 import { setTimeout as delay } from "node:timers/promises";
-import type { BenchResult, Cell } from "@narses/complexity";
+import type { BenchResult, Cell } from "@narses/lab";
 import { KEY_VALUE_STORE, LEDGER, LOG } from "./applications.ts";
 import { HEAP_MB, Processes, REPLICAS } from "./processes.ts";
 import { CONSUL, ETCD, ZOOKEEPER } from "./services.ts";

@@ -15,7 +15,6 @@ import { registerMember } from "./commands/member.ts";
 import { registerNew } from "./commands/new.ts";
 import { registerOperations } from "./commands/operations.ts";
 import { registerRecover } from "./commands/recover.ts";
-import { registerScenario } from "./commands/scenario.ts";
 import { registerServe } from "./commands/serve.ts";
 import { registerSnapshot } from "./commands/snapshot.ts";
 import { registerStart } from "./commands/start.ts";
@@ -25,7 +24,7 @@ import { registerVerify } from "./commands/verify.ts";
 import { registerWal } from "./commands/wal.ts";
 import { registerWhy } from "./commands/why.ts";
 import type { Product } from "./product.ts";
-import { lazily, runProgram, type Register, type Surroundings } from "./program.ts";
+import { runProgram, type Register, type Surroundings } from "./program.ts";
 
 const PRODUCT: Product = { name: "narses", operation: "operation", directory: "./cluster" };
 
@@ -52,10 +51,7 @@ export interface CommandLineOptions {
   readonly commands?: readonly Register[];
 }
 
-/**
- * Runs the complete `narses` program on `argv` (without node and script), and returns the exit status. A failed command
- * is reported on `stderr` and does not throw. To choose the name and the commands yourself, use `runProgram`.
- */
+/** Runs these commands and the additional ones on `argv`, as the program `narses`. It returns the exit status. */
 export function runCommandLine(
   argv: readonly string[],
   surroundings: Surroundings,
@@ -84,12 +80,6 @@ export function runCommandLine(
     registerDrill,
     registerKey,
     registerWal,
-    registerScenario,
-    lazily(
-      "bench",
-      "measure message complexity, throughput, latency and the service under faults",
-      async () => (await import("./commands/bench.ts")).addBench,
-    ),
   ];
   return runProgram(argv, surroundings, {
     name: PRODUCT.name,

@@ -24,6 +24,7 @@ export {
   examples,
   integerOption,
   keyPath,
+  list,
   readPassphrase,
   type ClientFlags,
 } from "./options.ts";
@@ -41,7 +42,7 @@ export {
 export { forkReplica, type ForkedReplica, type ReplicaProcess } from "./replica-process.ts";
 export { freePorts } from "./ports.ts";
 export { runCommandLine, type CommandLineOptions } from "./command-line.ts";
-export { requireNewFile } from "./receipts/new-file.ts";
+export { requireNewFile, writeNewFile } from "./receipts/new-file.ts";
 export {
   keepReceipt,
   openReceiptFile,
@@ -75,8 +76,15 @@ export {
   type TokenRole,
   type Tokens,
 } from "@narses/gateway";
-export { addListenOptions, addressOption, readListenOptions, type ListenFlags } from "./listen-options.ts";
-export { addTlsOptions, tlsFilesOf, type TlsFlags } from "./listen-options.ts";
+export {
+  addListenOptions,
+  addressOption,
+  addTlsOptions,
+  readListenOptions,
+  tlsFilesOf,
+  type ListenFlags,
+  type TlsFlags,
+} from "./listen-options.ts";
 export { addInitOptions, readInitOptions, type InitFlags } from "./commands/init.ts";
 export { reportInit } from "./founding/report.ts";
 export { addMemberCommands, registerMember } from "./commands/member.ts";
@@ -97,3 +105,5 @@ export { Command, InvalidArgumentError, Option } from "./commander.ts";
 // Release 0.2 exported these names.
 export { codecOf, fetchHead, openReplay, type Head, type Replay } from "@narses/mirror";
 export type { CommandContext as Shell, OpenContext as OpenShell } from "./context.ts";
+export { settingsOf } from "./parameter-settings.ts";
+export { inShell, parseJson } from "./json-argument.ts";

@@ -1,6 +1,6 @@
 /** Tests how the help groups commands. */
 import { expect, test } from "vitest";
-import { runCommandLine } from "../src/command-line.ts";
+import { runCommandLine } from "../../narses/src/command-line.ts";
 import type { Register } from "../src/program.ts";
 
 /** Returns the names under each heading that lists commands. */

@@ -1,5 +1,5 @@
 /** Runs the command line in this process, and collects what it prints. */
-import { runCommandLine } from "../src/command-line.ts";
+import { runCommandLine } from "../../narses/src/command-line.ts";
 
 interface Ran {
   readonly exit: number;

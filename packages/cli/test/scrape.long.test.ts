@@ -8,7 +8,7 @@ import { until } from "../../../test/support/wait.ts";
 import { Site } from "./site.ts";
 import { Child } from "../../../test/support/processes.ts";
 
-const RULES = fileURLToPath(new URL("../../replica/monitoring/alerts.yml", import.meta.url));
+const RULES = fileURLToPath(new URL("../../host/monitoring/alerts.yml", import.meta.url));
 const hasPromtool = spawnSync("promtool", ["--version"]).status === 0;
 const STEP_MINUTES = 4;
 

@@ -18,7 +18,7 @@ import * as fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { createExecutor, digestOf, type ExecutedSlot } from "../src/executor/executor.ts";
 import { nextTimer } from "../src/timers/timers.ts";
-import { guardDeterminism } from "../../replica/src/index.ts";
+import { guardDeterminism } from "../src/index.ts";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { checkAppVersion, noteAppVersion } from "../src/executor/app-version.ts";
 import { DECODED_VALUES_MAX, TIMERS_PER_SLOT_MAX } from "../src/limits.ts";

@@ -12,14 +12,9 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { CallError } from "../../runtime/src/base/call-error.ts";
 import { serveCalls } from "../../runtime/src/calls/serve-calls.ts";
 import { Guests } from "../src/reconfiguration/guests.ts";
-import {
-  createCluster,
-  guardDeterminism,
-  parseCluster,
-  silentLogger,
-  startReplica,
-  systemScheduler,
-} from "../../replica/src/index.ts";
+import { guardDeterminism } from "@narses/execution";
+import { silentLogger, systemScheduler } from "@narses/runtime";
+import { createCluster, parseCluster, startReplica } from "../src/index.ts";
 import { CALLS_MAX, CALLS_PER_CONNECTION_MAX, PUBLIC_CALLS_MAX } from "../../runtime/src/limits.ts";
 import { GUEST_MS } from "../src/limits.ts";
 import { newCounters } from "../../runtime/src/telemetry/counters.ts";

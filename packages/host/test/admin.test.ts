@@ -3,7 +3,7 @@ import { connect, type Socket } from "node:net";
 import { DEFAULT_PARAMETERS, NarsesError } from "@narses/core";
 import { createMemoryNetwork } from "@narses/network";
 import { afterEach, describe, expect, test } from "vitest";
-import { startReplica, type RunningReplica } from "../../replica/src/index.ts";
+import { startReplica, type RunningReplica } from "../src/index.ts";
 import { newCounters } from "../../runtime/src/telemetry/counters.ts";
 import { ADMIN_CONNECTIONS_MAX, ADMIN_HEADER_BYTES_MAX } from "../src/limits.ts";
 import { STALLED_MS } from "../../runtime/src/limits.ts";

@@ -17,13 +17,8 @@ import { deriveReplicaSeeds, generateSeed, loadKeyFile, signingKeyFromSeed } fro
 import { createClientTransport } from "@narses/network";
 import { expect, onTestFinished, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
-import {
-  createCluster,
-  createMember,
-  silentLogger,
-  startReplica,
-  type RunningReplica,
-} from "../../replica/src/index.ts";
+import { silentLogger } from "@narses/runtime";
+import { createCluster, createMember, startReplica, type RunningReplica } from "../src/index.ts";
 import { until } from "../../../test/support/wait.ts";
 
 const PATIENCE_MS = 30_000;

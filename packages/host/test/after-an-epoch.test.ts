@@ -8,7 +8,8 @@ import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/cry
 import { createClientTransport, createTransport } from "@narses/network";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
-import { createCluster, silentLogger, startReplica, type ReplicaOptions } from "../../replica/src/index.ts";
+import { silentLogger } from "@narses/runtime";
+import { createCluster, startReplica, type ReplicaOptions } from "../src/index.ts";
 import { until } from "../../../test/support/wait.ts";
 import { clientKey } from "../../execution/test/support/cluster.ts";
 

@@ -4,19 +4,20 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect, verifyBlockBytes, verifyReceipt, type AppClient } from "@narses/client";
-import { NULL_DIGEST, type Digest, type EngineName, type Parameters, type Receipt } from "@narses/core";
+import {
+  defineStateMachine,
+  NULL_DIGEST,
+  type Digest,
+  type EngineName,
+  type Parameters,
+  type Receipt,
+} from "@narses/core";
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
 import { encodePayload } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";
-import {
-  createCluster,
-  defineStateMachine,
-  silentLogger,
-  startReplica,
-  type CreatedCluster,
-  type RunningReplica,
-} from "../../replica/src/index.ts";
+import { silentLogger } from "@narses/runtime";
+import { createCluster, startReplica, type CreatedCluster, type RunningReplica } from "../src/index.ts";
 import { until } from "../../../test/support/wait.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 

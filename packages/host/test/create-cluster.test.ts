@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } 
 import { join } from "node:path";
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { createCluster, loadHome } from "../../replica/src/index.ts";
+import { createCluster, loadHome } from "../src/index.ts";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const root = suiteDirectory();

@@ -4,14 +4,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { changeTo, connect, Epochs, signChange, type AppClient } from "@narses/client";
-import { epoch, type Parameters } from "@narses/core";
+import { defineStateMachine, epoch, type Parameters } from "@narses/core";
 import { hasher, sha256, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport, createMemoryNetwork, type MemoryNetwork } from "@narses/network";
 import { codecOf, type Codec } from "@narses/runtime";
 import { blockHash } from "@narses/wire";
 import { expect, onTestFinished } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
-import { defineStateMachine } from "../../replica/src/index.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import {
   createCluster,

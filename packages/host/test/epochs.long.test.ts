@@ -27,14 +27,8 @@ import { createClientTransport, createTransport } from "@narses/network";
 import { TAG } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
-import {
-  createCluster,
-  createMember,
-  silentLogger,
-  startReplica,
-  type ReplicaOptions,
-  type RunningReplica,
-} from "../../replica/src/index.ts";
+import { silentLogger } from "@narses/runtime";
+import { createCluster, createMember, startReplica, type ReplicaOptions, type RunningReplica } from "../src/index.ts";
 import { until } from "../../../test/support/wait.ts";
 
 const counter = defineStateMachine<number, number>({

@@ -4,7 +4,7 @@ import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } fr
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { createPinoLogger, openLogDestination } from "../../replica/src/index.ts";
+import { createPinoLogger, openLogDestination } from "../src/index.ts";
 import { LOG_BURST_LINES, LOG_INTERVAL_MS, LOG_LINES_MAX } from "../../runtime/src/limits.ts";
 import { LOG_QUEUE_BYTES_MAX, LOG_RETRY_MS } from "../src/limits.ts";
 import { pacedLogger } from "../../runtime/src/telemetry/log.ts";

@@ -7,7 +7,8 @@ import { createClientTransport } from "@narses/network";
 import { expect, onTestFinished, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { clientKey } from "../../execution/test/support/cluster.ts";
-import { createCluster, silentLogger, startReplica } from "../../replica/src/index.ts";
+import { silentLogger } from "@narses/runtime";
+import { createCluster, startReplica } from "../src/index.ts";
 import { until } from "../../../test/support/wait.ts";
 import { temporaryDirectory } from "../../../test/support/directories.ts";
 

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import type { EngineName } from "@narses/core";
 import { expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
-import { createCluster, silentLogger, startReplica, type RunningReplica } from "../../replica/src/index.ts";
+import { silentLogger } from "@narses/runtime";
+import { createCluster, startReplica, type RunningReplica } from "../src/index.ts";
 import { until } from "../../../test/support/wait.ts";
 import { temporaryDirectory } from "../../../test/support/directories.ts";
 

@@ -18,7 +18,7 @@ import {
   type CreateClusterOptions,
   type CreatedCluster,
   type OpenTelemetryTracer,
-} from "../../replica/src/index.ts";
+} from "../src/index.ts";
 import { clientKey } from "../../execution/test/support/cluster.ts";
 import { until } from "../../../test/support/wait.ts";
 import { counter } from "../../runtime/test/support/cluster-in-process.ts";

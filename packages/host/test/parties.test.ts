@@ -8,7 +8,8 @@ import { createMemoryNetwork } from "@narses/network";
 import { expect, onTestFinished, test } from "vitest";
 import { until } from "../../../test/support/wait.ts";
 import { apply, clientKey } from "../../execution/test/support/cluster.ts";
-import { createCluster, silentLogger, startReplica } from "../../replica/src/index.ts";
+import { silentLogger } from "@narses/runtime";
+import { createCluster, startReplica } from "../src/index.ts";
 import { alice, bob, eve, hex, RawClient, SECRET, vault, type Write } from "../../runtime/test/support/restricted.ts";
 
 const app: Application<Write> = {

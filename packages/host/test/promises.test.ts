@@ -9,7 +9,7 @@ import { describe, expect, test } from "vitest";
 import * as z from "zod";
 import { ownPayloads, runOperation } from "../../execution/src/executor/operation.ts";
 import { Overlay } from "../../execution/src/state/overlay.ts";
-import { guardDeterminism } from "../../replica/src/index.ts";
+import { guardDeterminism } from "@narses/execution";
 import { apply, query, testCluster } from "../../execution/test/support/cluster.ts";
 import { InProcess } from "../../runtime/test/support/cluster-in-process.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";

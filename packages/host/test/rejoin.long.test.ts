@@ -5,7 +5,7 @@ import { replicaId, type Profile, type StateMachine } from "@narses/core";
 import { createMemoryNetwork, type MemoryNetwork } from "@narses/network";
 import { lockDataDirectory } from "@narses/storage";
 import { afterEach, describe, expect, test } from "vitest";
-import { startReplica, type ReplicaOptions, type RunningReplica } from "../../replica/src/index.ts";
+import { startReplica, type ReplicaOptions, type RunningReplica } from "../src/index.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
 import { until } from "../../../test/support/wait.ts";
 import { counter, makeHomes, TestClient, type Counter } from "../../runtime/test/support/cluster-in-process.ts";

@@ -4,7 +4,9 @@ import { freeBytesOf, openStateStore } from "@narses/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { temporaryDirectory } from "../../../test/support/directories.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
-import { createCluster, defineStateMachine, silentLogger, startReplica } from "../../replica/src/index.ts";
+import { defineStateMachine } from "@narses/core";
+import { silentLogger } from "@narses/runtime";
+import { createCluster, startReplica } from "../src/index.ts";
 
 vi.mock("@narses/storage", async (original) => {
   const real = await original<{ openStateStore: typeof openStateStore }>();

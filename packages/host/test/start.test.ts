@@ -1,16 +1,11 @@
 import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Effect, StateMachine } from "@narses/core";
+import { defineStateMachine, type Effect, type StateMachine } from "@narses/core";
 import { createClientTransport, createMemoryNetwork, type MemoryNetwork } from "@narses/network";
 import { createEngine } from "@narses/pbft";
 import { afterEach, describe, expect, test } from "vitest";
-import {
-  defineStateMachine,
-  silentLogger,
-  startReplica,
-  type ReplicaOptions,
-  type RunningReplica,
-} from "../../replica/src/index.ts";
+import { silentLogger } from "@narses/runtime";
+import { startReplica, type ReplicaOptions, type RunningReplica } from "../src/index.ts";
 import { apply, clientKey, testCluster, type TestCluster } from "../../execution/test/support/cluster.ts";
 import { until } from "../../../test/support/wait.ts";
 import { counter, makeHomes, TestClient, type Counter } from "../../runtime/test/support/cluster-in-process.ts";

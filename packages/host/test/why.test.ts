@@ -4,15 +4,8 @@ import { join } from "node:path";
 import { DEFAULT_PARAMETERS, rejection, replicaId, seqNum, view, type EngineStatus } from "@narses/core";
 import { createMemoryNetwork } from "@narses/network";
 import { afterEach, describe, expect, test } from "vitest";
-import {
-  parseWhyReport,
-  renderWhy,
-  startReplica,
-  whyStopped,
-  inspectHome,
-  type RunningReplica,
-  type WhyReport,
-} from "../../replica/src/index.ts";
+import { parseWhyReport, renderWhy, type WhyReport } from "@narses/runtime";
+import { inspectHome, startReplica, whyStopped, type RunningReplica } from "../src/index.ts";
 import { newCounters } from "../../runtime/src/telemetry/counters.ts";
 import { INCIDENT_TEXT_LENGTH_MAX, REJECTIONS_KEPT_MAX } from "../../runtime/src/limits.ts";
 import { Incidents, rememberProblems } from "../../runtime/src/telemetry/incidents.ts";

@@ -1,5 +1,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { defineStateMachine } from "@narses/core";
 import { expect, test, vi } from "vitest";
 import { temporaryDirectory } from "../../../test/support/directories.ts";
 
@@ -8,7 +9,8 @@ vi.mock("classic-level", () => {
 });
 
 test("without a LevelDB binary, a start fails with the list of supported platforms and writes nothing", async () => {
-  const { createCluster, defineStateMachine, silentLogger, startReplica } = await import("../../replica/src/index.ts");
+  const { silentLogger } = await import("@narses/runtime");
+  const { createCluster, startReplica } = await import("../src/index.ts");
   const directory = temporaryDirectory();
   const {
     homes: [home = ""],

@@ -69,7 +69,6 @@ export {
   requireHome,
   requireNewFile,
   requireQuorum,
-  runCommandLine,
   runProcess,
   runProgram,
   saveReceipt,
@@ -130,3 +129,4 @@ export {
 } from "@narses/cli";
 export { confirmedNotices, visible } from "@narses/admin";
 export { openRecords, type RecordStore } from "@narses/storage";
+export { runCommandLine } from "./command-line.ts";

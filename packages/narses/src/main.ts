@@ -1,5 +1,6 @@
 /** The program `narses`: the commands that every application has, and the demo. */
-import { runCommandLine, runProcess, type Exit, type Register } from "@narses/cli";
+import { runProcess, type Exit, type Register } from "@narses/cli";
+import { runCommandLine } from "./command-line.ts";
 
 /** The demo is a separate program. It lies beside this one in every bundle (build/bundle.mjs). */
 const DEMO = new URL("./program-demo.js", import.meta.url);

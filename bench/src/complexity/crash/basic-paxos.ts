@@ -2,7 +2,7 @@
  * Runs one instance of basic Paxos from `@narses/paxos`. Every replica is an acceptor and a learner, and replica 0 is
  * the proposer. The messages have no wire format.
  */
-import { CrashCluster, type Envelope } from "@narses/complexity";
+import { CrashCluster, type Envelope } from "@narses/lab";
 import { InvariantViolation, replicaId, type ReplicaId } from "@narses/core";
 import {
   answer,

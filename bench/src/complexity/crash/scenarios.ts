@@ -12,7 +12,7 @@ import {
   type CrashCluster,
   type CrashCost,
   type LogCluster,
-} from "@narses/complexity";
+} from "@narses/lab";
 import { replicaId } from "@narses/core";
 import { PAYLOAD_BYTES, shape } from "../scenarios.ts";
 import { BasicPaxosCluster } from "./basic-paxos.ts";

@@ -24,7 +24,7 @@ import { linkMapsOf } from "./link-maps.ts";
 import { checkPodLayout, podNamedBy, podOf, setOf } from "./pod-layout.ts";
 
 const CHART = new URL("chart/", TEMPLATES);
-const ALERTS = new URL("../../replica/monitoring/alerts.yml", TEMPLATES);
+const ALERTS = new URL("../../host/monitoring/alerts.yml", TEMPLATES);
 /** These settings of replica.json name paths and addresses of another machine, so the chart has its own. */
 const REPLACED = ["cluster", "key", "data", "marker", "listen", "admin", "adminTls", "adminTokenFile"];
 /** This is a quarter more than the peak of `bench state`, which has 1 GB of state and the default cache. */

@@ -44,7 +44,7 @@ export function monitoringFiles(
   ];
   const shipped = (file: string): readonly [string, string] => [
     `monitoring/${file}`,
-    readFileSync(new URL(`../../replica/monitoring/${file}`, TEMPLATES), "utf8"),
+    readFileSync(new URL(`../../host/monitoring/${file}`, TEMPLATES), "utf8"),
   ];
   return [["monitoring/prometheus.yml", `${lines.join("\n")}\n`], shipped("alerts.yml"), shipped("grafana.json")];
 }
