@@ -81,7 +81,7 @@ export function smallChecks(tree: Tree): readonly Check[] {
 /** The hunt begins with an empty state file, because it would otherwise reuse the results of an earlier one. */
 function chosenMutants(): Check {
   const state = "node_modules/.cache/narses-sim/search.json";
-  return { name: "chosen mutants", command: ["sh", "-c", `rm -f ${state} && ${PNPM} sim kill --state ${state}`] };
+  return { name: "chosen mutants", command: ["sh", "-c", `rm -f ${state} && ${PNPM} sim:kill --state ${state}`] };
 }
 
 /** Returns the checks of the search: fresh seeds, all mutants, and the tests at full size. */

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { anchorOf } from "../../packages/simulator/src/kill/anchor.ts";
+import { anchorOf } from "../kill/anchor.ts";
 import { PROBE_GLOBAL } from "./probe.ts";
 import { ROOT } from "./targets.ts";
 import { Trials } from "./trials.ts";

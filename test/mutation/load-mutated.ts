@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
-import { anchorOf } from "../../packages/simulator/src/kill/anchor.ts";
+import { anchorOf } from "../kill/anchor.ts";
 
 export interface Edit {
   /** The path from `packages/`. */

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import * as core from "@narses/core";
 import { mutatedSources, PACKAGES, type Edit } from "../../../test/mutation/load-mutated.ts";
-import { anchorOf } from "../../simulator/src/kill/anchor.ts";
+import { anchorOf } from "../../../test/kill/anchor.ts";
 import type { Faults } from "./nemesis.ts";
 
 export type { Edit };

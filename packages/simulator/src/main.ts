@@ -1,40 +1,23 @@
 /**
- * The simulator's command line: `pnpm sim [seed] …`, `pnpm sim twins`, `pnpm sim kill`, `pnpm sim minimise` and `pnpm
- * sim replay FILE`. A run prints its plan, its outcome and the command that repeats it. The exit code names the class
- * of failure (see `cli/exit.ts`).
+ * The simulator's command line: `pnpm sim [seed] …`, `pnpm sim minimise` and `pnpm sim replay FILE`. A run prints its
+ * plan, its outcome and the command that repeats it. The exit code names the class of failure (see `cli/exit.ts`).
  */
-import process from "node:process";
 import type { EngineName, Profile } from "@narses/core";
-import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
+import { type Command, Option } from "commander";
 import { POLICY_NAMES } from "./adversaries/index.ts";
-import { EXIT, type ExitCode } from "./cli/exit.ts";
-import { defaultWorkers, WORKER_COMMAND } from "./cli/pool.ts";
+import { checked, print, runCommand } from "./cli/command.ts";
+import type { ExitCode } from "./cli/exit.ts";
+import { defaultWorkers } from "./cli/pool.ts";
 import { HELP_AFTER } from "./cli/help.ts";
-import { kill, parsePart, type Part } from "./cli/kill.ts";
 import { PROGRAM } from "./cli/program.ts";
 import { minimiseSeed, replayFile } from "./cli/replay.ts";
 import { run } from "./cli/run.ts";
-import { ToolError } from "./cli/tool-error.ts";
-import { twins } from "./cli/twins.ts";
-import { depth, engine, faultKind, integer, leaders, oracles, policies, profile } from "./cli/values.ts";
-import { serve } from "./cli/worker.ts";
+import { runSeeds } from "./cli/seeds.ts";
+import { depth, engine, faultKind, integer, oracles, policies, profile } from "./cli/values.ts";
+import { isWorker, serve } from "./cli/worker.ts";
 import type { FeatureOptions } from "./features/draw.ts";
 import { FAULT_KINDS, type FaultKind, type SimOptions } from "./options.ts";
-import type { Leaders } from "./twins/enumerate.ts";
 import type { Depth } from "./base/depth.ts";
-
-const print = (line: string): void => void process.stdout.write(`${line}\n`);
-
-/** Wraps a flag's parser so that its errors are reported as usage errors. */
-const checked =
-  <T>(parse: (text: string) => T) =>
-  (text: string): T => {
-    try {
-      return parse(text);
-    } catch (error) {
-      throw new InvalidArgumentError(error instanceof Error ? error.message : String(error));
-    }
-  };
 
 interface RunCommand {
   readonly profile?: Profile;
@@ -185,75 +168,6 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
     });
 }
 
-function addTwins(program: Command, done: (code: ExitCode) => void): void {
-  program
-    .command("twins")
-    .description("try all two-way partitions of a cluster in which some replicas run as two copies (twins)")
-    .option("--n <N>", "the number of replicas", checked(integer("--n", 1)), 4)
-    .option(
-      "--twins <T>",
-      "how many replicas run as two copies; more than f is expected to break agreement",
-      checked(integer("--twins", 0)),
-      1,
-    )
-    .option("--profile <name>", "the release whose view change runs, such as 0.3 (default: current)", checked(profile))
-    .option("--rounds <R>", "the number of rounds in each scenario", checked(integer("--rounds", 1)), 7)
-    .option(
-      "--leaders <who>",
-      "who leads each round: in-turn (the next replica), same-or-next (a view may last several rounds) or any",
-      checked(leaders),
-      "in-turn",
-    )
-    .option("--workers <N>", "the number of worker processes", checked(integer("--workers", 1)))
-    .option("--state <file>", "the file that saves finished parts, so that an interrupted run can resume")
-    .action(
-      async (o: {
-        readonly n: number;
-        readonly twins: number;
-        readonly rounds: number;
-        readonly profile?: Profile;
-        readonly leaders: Leaders;
-        readonly workers?: number;
-        readonly state?: string;
-      }) => {
-        done(
-          await twins({
-            n: o.n,
-            twins: o.twins,
-            rounds: o.rounds,
-            profile: o.profile,
-            leaders: o.leaders,
-            workers: o.workers,
-            state: o.state,
-            print,
-          }),
-        );
-      },
-    );
-}
-
-function addKill(program: Command, done: (code: ExitCode) => void): void {
-  program
-    .command("kill")
-    .description("run mutation testing: each mutant of the sources must be detected within its budget of seeds")
-    .option("--only <text>", "run only the mutants whose name contains this text")
-    .option("--part <K/N>", "run only part K of N equal parts, such as 3/8", checked(parsePart))
-    .option("--out <file>", "write the table to a file as well")
-    .option("--state <file>", "the file that saves results, so that an interrupted run can resume")
-    .option("--workers <N>", "the number of mutants to test in parallel", checked(integer("--workers", 1)))
-    .action(
-      async (o: {
-        readonly only?: string;
-        readonly part?: Part;
-        readonly out?: string;
-        readonly state?: string;
-        readonly workers?: number;
-      }) => {
-        done(await kill({ only: o.only, part: o.part, out: o.out, state: o.state, workers: o.workers, print }));
-      },
-    );
-}
-
 function addScenarios(program: Command, done: (code: ExitCode) => void): void {
   program
     .command("replay")
@@ -341,46 +255,14 @@ const simOptions = (o: Partial<RunCommand>): Omit<FeatureOptions, "seed"> => ({
   ...(o.mirrors !== undefined && { mirrors: o.mirrors }),
 });
 
-async function main(argv: readonly string[]): Promise<ExitCode | undefined> {
-  if (argv[0] === WORKER_COMMAND && process.send !== undefined) {
-    serve();
-    return undefined;
-  }
-  let code: ExitCode = EXIT.ok;
-  const done = (result: ExitCode): void => {
-    code = result;
-  };
-  const program = new Command(PROGRAM)
-    .description(
+if (isWorker()) serve(runSeeds);
+else
+  await runCommand(PROGRAM, (program, done) => {
+    program.description(
       "Simulates a whole Narses cluster in one thread, injects faults and checks the run with oracles. " +
         "The same seed gives the same trace, byte for byte.",
-    )
-    .exitOverride()
-    .showHelpAfterError(`(run ${PROGRAM} --help for usage)`)
-    .configureOutput({ writeErr: (text) => void process.stdout.write(text) });
-  const runs = addRun(program, done);
-  program.addHelpText("after", () => `\n${runs.helpInformation()}${HELP_AFTER}`);
-  addTwins(program, done);
-  addKill(program, done);
-  addScenarios(program, done);
-  try {
-    await program.parseAsync([...argv], { from: "user" });
-    return code;
-  } catch (error) {
-    if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
-    if (error instanceof ToolError || error instanceof RangeError) {
-      print(error.message);
-      return EXIT.usage;
-    }
-    if (error instanceof Error && "syscall" in error) {
-      print(`${error.message}: check the path`);
-      return EXIT.usage;
-    }
-    const cause = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    print(`the simulator itself failed, so there is no result for the code under test: ${cause}`);
-    return EXIT.tool;
-  }
-}
-
-const exitCode = await main(process.argv.slice(2));
-if (exitCode !== undefined) process.exitCode = exitCode;
+    );
+    const runs = addRun(program, done);
+    program.addHelpText("after", () => `\n${runs.helpInformation()}${HELP_AFTER}`);
+    addScenarios(program, done);
+  });

@@ -6,8 +6,8 @@ import * as core from "@narses/core";
 import { describe, expect, test } from "vitest";
 import { mutatedSources } from "../../../test/mutation/load-mutated.ts";
 import { Stage } from "../src/engine/stage.ts";
-import { MODEL_TWINS } from "../src/kill/model-mutations.ts";
-import { edit, type Edit } from "../src/kill/mutation.ts";
+import { MODEL_TWINS } from "../../../test/kill/model-mutations.ts";
+import { edit, type Edit } from "../../../test/kill/mutation.ts";
 import { all } from "../src/model/spec.ts";
 import { noCommit, Scene } from "./model-scene.ts";
 

@@ -13,7 +13,7 @@ import { featureTable, missingFeatures } from "../features/report.ts";
 import { missingSteps, stepCounts } from "../model/coverage.ts";
 import { EXIT } from "./exit.ts";
 import { writeWhole } from "./files.ts";
-import { killsRow, sourcesHere } from "./kills-row.ts";
+import { sourcesHere } from "./fingerprint.ts";
 import { runPool } from "./pool.ts";
 import { PROGRAM } from "./program.ts";
 import { createProgress } from "./progress.ts";
@@ -125,7 +125,6 @@ export async function runCampaign(campaign: CampaignOptions): Promise<CampaignRe
     if (chunk === undefined) return undefined;
     const from = first + chunk * chunkSeeds;
     const job: SeedsJob = {
-      type: "seeds",
       depth,
       appPath,
       first: from,
@@ -213,7 +212,6 @@ function summarise({ totals: t, failed, failures }: State, campaign: CampaignOpt
     ["processes died", number(t.crashes)],
     ["histories searched", searched(t)],
     ["coverage", `${covered} of ${ids.length} protocol rules and faults were exercised`],
-    ["kills", killsRow()],
     ["time per 1,000 events", `${((t.cpuMs / Math.max(1, t.events)) * 1000).toFixed(2)} ms of CPU`],
   ];
   for (const [name, value] of rows) print(`${name.padEnd(22)} ${value}`);

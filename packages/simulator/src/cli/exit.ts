@@ -5,7 +5,7 @@ export const EXIT = {
   crash: 1,
   safety: 2,
   liveness: 3,
-  /** Nothing failed, but the run did not test what it should. A rule or fault never happened, or a mutant survived. */
+  /** Nothing failed, but the run did not test what it should. A rule or fault never happened. */
   coverage: 4,
   usage: 64,
   /** An internal error of the simulator. */

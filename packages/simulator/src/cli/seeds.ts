@@ -23,7 +23,6 @@ export async function simulateAt(
 }
 
 export interface SeedsJob {
-  readonly type: "seeds";
   readonly depth: Depth;
   readonly appPath: string | undefined;
   readonly first: number;

@@ -3,7 +3,6 @@ export type ToolErrorCode =
   | "WORKER_DIED" // A worker process exited without answering.
   | "STATE_INVALID" // A state file is damaged or belongs to another campaign.
   | "SCENARIO_INVALID" // A scenario file is damaged or has another format.
-  | "MUTATION_STALE" // The text that a mutant replaces is no longer in the source.
   | "APP_INVALID"; // The module named by `--app` cannot be loaded or lacks an export.
 
 export class ToolError extends Error {

@@ -12,7 +12,6 @@ import {
 } from "../adversaries/index.ts";
 import { FAULT_KINDS, type FaultKind } from "../options.ts";
 import { ORACLE_NAMES, type OracleName } from "../oracles/index.ts";
-import { LEADERS, type Leaders } from "../twins/enumerate.ts";
 import type { Depth } from "../base/depth.ts";
 
 export const integer =
@@ -40,12 +39,6 @@ export const profile = (text: string): Profile => profileNamed(text, "--profile"
 export function depth(text: string): Depth {
   if (text !== "replica" && text !== "engine") throw new RangeError(`--depth must be replica or engine, got ${text}`);
   return text;
-}
-
-export function leaders(text: string): Leaders {
-  const found = LEADERS.find((one) => one === text);
-  if (found === undefined) throw new RangeError(`--leaders must be one of ${LEADERS.join(", ")}, got ${text}`);
-  return found;
 }
 
 export function oracles(text: string): readonly OracleName[] {

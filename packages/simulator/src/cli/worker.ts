@@ -1,15 +1,11 @@
 /** The worker's side of the pool. It answers jobs until the parent exits. */
 import process from "node:process";
-import type { ProgressMessage } from "./pool.ts";
-import { type SeedsAnswer, type SeedsJob, runSeeds } from "./seeds.ts";
-import { runTwinsJob, type TwinsAnswer, type TwinsJob } from "./twins-job.ts";
+import { type ProgressMessage, WORKER_COMMAND } from "./pool.ts";
 
-export type Job = SeedsJob | TwinsJob;
+/** Returns whether a pool has started this process. */
+export const isWorker = (): boolean => process.argv[2] === WORKER_COMMAND && process.send !== undefined;
 
-const answer = async (job: Job, progress: (done: unknown) => void): Promise<SeedsAnswer | TwinsAnswer> =>
-  job.type === "seeds" ? runSeeds(job) : runTwinsJob(job, progress);
-
-export function serve(): void {
+export function serve<Job>(answer: (job: Job, progress: (done: unknown) => void) => unknown): void {
   const parent = process.ppid;
   const progress = (done: unknown): void => {
     // A job that never yields cannot see the disconnect event, so check for the parent here.
@@ -18,7 +14,7 @@ export function serve(): void {
     process.send?.(message);
   };
   process.on("message", (job: Job) => {
-    void answer(job, progress).then((given) => process.send?.(given));
+    void Promise.try(answer, job, progress).then((given) => process.send?.(given));
   });
   // Ctrl-C reaches the whole process group. Ignore it and let the parent decide.
   process.on("SIGINT", () => undefined);

@@ -1,6 +1,6 @@
 /** Reads decisions and request ids from the disks between two rounds, and checks agreement across a partition. */
 import type { Digest } from "@narses/core";
-import type { Disk } from "../engine/disk.ts";
+import type { Disk } from "../../packages/simulator/src/engine/disk.ts";
 import type { Node } from "./nodes.ts";
 
 export interface Verdict {

@@ -7,8 +7,8 @@ import {
   type PreparedCertificate,
   type StableCheckpoint,
 } from "@narses/core";
-import { isObsolete, type State } from "../engine/app.ts";
-import type { Disk } from "../engine/disk.ts";
+import { isObsolete, type State } from "../../packages/simulator/src/engine/app.ts";
+import type { Disk } from "../../packages/simulator/src/engine/disk.ts";
 import { type RecoveredLog, recoveredLogOf, type SlotRecords } from "./compact.ts";
 
 type Mark = "view" | "slot" | "digest";

@@ -4,9 +4,8 @@
  * seed. Otherwise it is a real bug, and the search continues.
  */
 import process from "node:process";
-import { runPool } from "../cli/pool.ts";
-import { ToolError } from "../cli/tool-error.ts";
-import { runSeeds, type Failure, type SeedsAnswer, type SeedsJob } from "../cli/seeds.ts";
+import { runPool } from "../../packages/simulator/src/cli/pool.ts";
+import { runSeeds, type Failure, type SeedsAnswer, type SeedsJob } from "../../packages/simulator/src/cli/seeds.ts";
 import { FAULTS_IN_TURN, type Mutation } from "./mutation.ts";
 import type { Sandbox } from "./sandbox.ts";
 
@@ -67,14 +66,10 @@ export async function hunt(sandbox: Sandbox, mutation: Mutation, recordedSeed?: 
 
 function requireWorkingCode({ name }: Mutation, { detail }: Failure): void {
   if (!MISFIT.test(detail)) return;
-  throw new ToolError(
-    "MUTATION_STALE",
-    `the mutant "${name}" is broken code and crashes by itself (${detail}); adapt it in packages/simulator/src/kill`,
-  );
+  throw new RangeError(`the mutant "${name}" is broken code and crashes by itself (${detail}); adapt it in test/kill`);
 }
 
 const jobOf = (mutation: Mutation, first: number, count: number): SeedsJob => ({
-  type: "seeds",
   depth: mutation.depth ?? "engine",
   appPath: undefined,
   first,

@@ -4,11 +4,11 @@ import type { Mutation } from "./mutation.ts";
 
 const DETAIL_LENGTH_MAX = 110;
 
-export const KILLS_PAGE = "packages/simulator/test/mutants.md";
+export const KILLS_PAGE = "test/kill/mutants.md";
 
 const HEAD = `# Mutants, and what detected them
 
-\`pnpm sim kill --out ${KILLS_PAGE}\` writes this page. A mutant is a deliberate bug, made by replacing text in a copy
+\`pnpm sim:kill --out ${KILLS_PAGE}\` writes this page. A mutant is a deliberate bug, made by replacing text in a copy
 of the sources. It is killed when the simulator fails on a seed that the unmutated code passes.
 
 *Seed* killed the mutant, and the next run tries it first. If it no longer does, the run searches from seed 1. A mutant
@@ -63,12 +63,6 @@ const isKilled = ({ by, seed, seedsMax }: Row): boolean => !by.includes("SURVIVE
 /** Returns the seed that killed each mutant on a page, by name. */
 export const recordedSeeds = (page: string): ReadonlyMap<string, number> =>
   new Map(rowsOf(page).flatMap((row) => (isKilled(row) ? [[row.name, row.seed] as const] : [])));
-
-/** Parses a page, and returns its number of killed rows and its total number of rows. */
-export function summaryOf(page: string): { readonly dead: number; readonly all: number } {
-  const rows = rowsOf(page);
-  return { dead: rows.filter(isKilled).length, all: rows.length };
-}
 
 /** Checks that a page lists exactly these mutants and controls, each killed within its seeds. Returns the problems. */
 export function staleness(page: string, mutations: readonly Mutation[]): readonly string[] {

@@ -1,13 +1,12 @@
-/** Checks that every mutant still applies to the sources and is listed in the manual. `pnpm sim kill` runs them. */
+/** Checks that every mutant still applies to the sources and is listed in mutants.md. `pnpm sim:kill` runs them. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { NEGATIVE_CONTROLS } from "../src/kill/controls.ts";
-import { MUTATIONS } from "../src/kill/mutations.ts";
-import { applied, checkoutRoot } from "../src/kill/sandbox.ts";
-import { recordedSeeds, staleness } from "../src/kill/table.ts";
-
-const root = checkoutRoot();
+import { ROOT } from "../gate/checkout.ts";
+import { NEGATIVE_CONTROLS } from "./controls.ts";
+import { MUTATIONS } from "./mutations.ts";
+import { applied } from "./sandbox.ts";
+import { recordedSeeds, staleness } from "./table.ts";
 
 describe("mutants", () => {
   test.each(MUTATIONS.map((mutation) => [mutation.name, mutation] as const))(
@@ -15,7 +14,7 @@ describe("mutants", () => {
     (_name, mutation) => {
       expect(mutation.edits.length).toBeGreaterThan(0);
       for (const file of new Set(mutation.edits.map((edit) => edit.file))) {
-        const source = readFileSync(join(root, "packages", file), "utf8");
+        const source = readFileSync(join(ROOT, "packages", file), "utf8");
         expect(applied(source, mutation, file)).not.toBe(source);
       }
     },
@@ -26,8 +25,8 @@ describe("mutants", () => {
     expect(MUTATIONS.length).toBeGreaterThanOrEqual(40);
   });
 
-  test("the manual lists each as killed within its seeds", () => {
-    const page = readFileSync(join(root, "packages/simulator/test/mutants.md"), "utf8");
+  test("mutants.md lists each as killed within its seeds", () => {
+    const page = readFileSync(join(ROOT, "test/kill/mutants.md"), "utf8");
     const hunted = [...MUTATIONS, ...NEGATIVE_CONTROLS];
     expect(staleness(page, hunted)).toEqual([]);
     const [first, ...others] = MUTATIONS;

@@ -25,13 +25,13 @@ import {
   type Signer,
   type StableCheckpoint,
 } from "@narses/core";
-import { GENESIS } from "../engine/app.ts";
-import type { Disk } from "../engine/disk.ts";
-import { agreementOracle } from "../oracles/agreement.ts";
-import type { Oracle } from "../oracles/oracle.ts";
-import { stateOracle } from "../oracles/state.ts";
-import { MinimalRuntime } from "../engine/minimal-runtime.ts";
-import { Violation } from "../base/violation.ts";
+import { GENESIS } from "../../packages/simulator/src/engine/app.ts";
+import type { Disk } from "../../packages/simulator/src/engine/disk.ts";
+import { agreementOracle } from "../../packages/simulator/src/oracles/agreement.ts";
+import type { Oracle } from "../../packages/simulator/src/oracles/oracle.ts";
+import { stateOracle } from "../../packages/simulator/src/oracles/state.ts";
+import { MinimalRuntime } from "../../packages/simulator/src/engine/minimal-runtime.ts";
+import { Violation } from "../../packages/simulator/src/base/violation.ts";
 import { type Crypto, cryptoOf } from "./crypto.ts";
 import { type Disks, type Node, nodesOf, type TwinsShape } from "./nodes.ts";
 

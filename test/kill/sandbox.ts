@@ -1,5 +1,4 @@
 /** A temporary copy of the packages' sources, to which mutants are applied. The checkout itself is never modified. */
-import { createHash } from "node:crypto";
 import {
   cpSync,
   existsSync,
@@ -12,64 +11,21 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import process from "node:process";
-import { fileURLToPath } from "node:url";
-import { ToolError } from "../cli/tool-error.ts";
 import { anchorOf } from "./anchor.ts";
 import type { Mutation } from "./mutation.ts";
 
-/**
- * Returns the root of the checkout that contains this file.
- * @throws ToolError outside a checkout, because an installed package has no sources to mutate.
- */
-export function checkoutRoot(): string {
-  const root = dirname(dirname(dirname(dirname(dirname(fileURLToPath(import.meta.url))))));
-  if (!import.meta.url.includes("/src/") || !existsSync(join(root, "pnpm-workspace.yaml"))) {
-    throw new ToolError(
-      "MUTATION_STALE",
-      "mutants are made from a copy of the sources: run this from a checkout of the repository, as `pnpm sim kill`",
-    );
-  }
-  return root;
-}
-
-const OWN_SCOPE = "@narses/";
-const FINGERPRINT_DIGITS = 16;
-
-const packageNames = (root: string): readonly string[] => readdirSync(join(root, "packages")).sort();
-
-/** Returns the simulator and the workspace packages that it depends on, directly or indirectly. */
-function partsOf(root: string): readonly string[] {
-  const parts = new Set<string>(["simulator"]);
-  for (const name of parts) {
-    const { dependencies = {} } = JSON.parse(readFileSync(join(root, "packages", name, "package.json"), "utf8")) as {
-      readonly dependencies?: Readonly<Record<string, string>>;
-    };
-    for (const other of Object.keys(dependencies))
-      if (other.startsWith(OWN_SCOPE)) parts.add(other.slice(OWN_SCOPE.length));
-  }
-  return [...parts].sort();
-}
-
-/** Hashes all sources that can affect a run. Results recorded under another fingerprint no longer apply. */
-export function fingerprint(root: string): string {
-  const hash = createHash("sha256");
-  for (const name of partsOf(root)) {
-    const src = join(root, "packages", name, "src");
-    for (const file of (readdirSync(src, { recursive: true }) as string[]).sort()) {
-      if (file.endsWith(".ts")) hash.update(`${name}/${file}\n`).update(readFileSync(join(src, file)));
-    }
-  }
-  return hash.digest("hex").slice(0, FINGERPRINT_DIGITS);
-}
+/** A deleted package may have left a folder with its ignored files. */
+const packageNames = (root: string): readonly string[] =>
+  readdirSync(join(root, "packages")).filter((name) => existsSync(join(root, "packages", name, "package.json")));
 
 export interface Sandbox {
   /** The simulator's entry file in the copy. */
   readonly program: string;
   /**
    * Undoes the previous mutant and applies this one.
-   * @throws ToolError if the text to replace is no longer in the source.
+   * @throws RangeError if the text to replace is no longer in the source.
    */
   seed(mutation: Mutation): void;
   dispose(): void;
@@ -77,7 +33,7 @@ export interface Sandbox {
 
 /**
  * Returns the source of a file with a mutant's edits applied.
- * @throws ToolError that names the file and the text, if that text does not occur as often as expected.
+ * @throws RangeError that names the file and the text, if that text does not occur as often as expected.
  */
 export function applied(source: string, mutation: Mutation, file: string): string {
   let text = source;
@@ -89,9 +45,8 @@ export function applied(source: string, mutation: Mutation, file: string): strin
     if (places !== wanted) {
       const found =
         places === 0 ? `no longer holds${nearest(text, edit.find)}` : `holds ${places} times, not ${wanted},`;
-      throw new ToolError(
-        "MUTATION_STALE",
-        `mutant "${mutation.name}": packages/${file} ${found} ${JSON.stringify(edit.find)}; adapt the edit in packages/simulator/src/kill`,
+      throw new RangeError(
+        `mutant "${mutation.name}": packages/${file} ${found} ${JSON.stringify(edit.find)}; adapt the edit in test/kill`,
       );
     }
     text = text.replace(anchor, () => edit.replace);

@@ -1,13 +1,10 @@
 /** A worker's job in the Twins enumeration. It covers all scenarios that have the same first leader. */
 import process from "node:process";
-import { type Enumeration, type EnumerationOptions, enumerateTwins, type TwinsProgress } from "../twins/enumerate.ts";
+import { type Enumeration, type EnumerationOptions, enumerateTwins, type TwinsProgress } from "./enumerate.ts";
 
-export interface TwinsJob extends Omit<EnumerationOptions, "onProgress"> {
-  readonly type: "twins";
-}
+export type TwinsJob = Omit<EnumerationOptions, "onProgress">;
 
 export interface TwinsAnswer extends Enumeration {
-  readonly type: "twins";
   readonly cpuMs: number;
 }
 
@@ -15,5 +12,5 @@ export function runTwinsJob(job: TwinsJob, onProgress: (progress: TwinsProgress)
   const before = process.cpuUsage();
   const enumeration = enumerateTwins({ ...job, onProgress });
   const { user, system } = process.cpuUsage(before);
-  return { type: "twins", ...enumeration, cpuMs: (user + system) / 1000 };
+  return { ...enumeration, cpuMs: (user + system) / 1000 };
 }

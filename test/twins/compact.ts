@@ -16,7 +16,7 @@
  */
 import type { Digest, LogRecord } from "@narses/core";
 import { recordSeq } from "@narses/core";
-import type { Disk } from "../engine/disk.ts";
+import type { Disk } from "../../packages/simulator/src/engine/disk.ts";
 
 type Of<T extends LogRecord["type"]> = Extract<LogRecord, { type: T }>;
 type PrePrepared = Of<"pre-prepared">;

@@ -10,7 +10,7 @@
  * The test `twins-pruning` compares all this with a search that takes no shortcuts.
  */
 import { quorums } from "@narses/core";
-import type { Disk } from "../engine/disk.ts";
+import type { Disk } from "../../packages/simulator/src/engine/disk.ts";
 import { CHECKPOINT_INTERVAL, type Round, runRound } from "./cluster.ts";
 import { type Disks, freshDisks, type Node, nodesOf, type TwinsShape } from "./nodes.ts";
 import { Decisions, type DecisionsId, requestsOn, type Verdict } from "./on-disk.ts";

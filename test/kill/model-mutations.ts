@@ -1,6 +1,6 @@
 /**
  * The twin in the engine of each mutant of the model. test/model-twins.test.ts catches every twin with a script, and
- * `pnpm sim kill` also hunts those that random seeds find quickly.
+ * `pnpm sim:kill` also hunts those that random seeds find quickly.
  */
 import { edit, type Edit, type Mutation } from "./mutation.ts";
 

@@ -1,22 +1,24 @@
 /**
- * The `kill` command, which runs mutation tests. The simulator must detect every mutant. The command first checks that
+ * `pnpm sim:kill` runs the mutation tests. The simulator must detect every mutant. The command first checks that
  * the unmutated code passes, prints a Markdown table, and keeps a state file for resuming.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
 import process from "node:process";
-import { hunt, type HuntResult } from "../kill/hunt.ts";
-import { type Control, NEGATIVE_CONTROLS } from "../kill/controls.ts";
-import { MUTATIONS } from "../kill/mutations.ts";
-import type { Mutation } from "../kill/mutation.ts";
-import { killPage, KILLS_PAGE, killTable, recordedSeeds } from "../kill/table.ts";
-import { ORACLE_NAMES } from "../oracles/index.ts";
-import { checkoutRoot, createSandbox, fingerprint, type Sandbox } from "../kill/sandbox.ts";
-import { EXIT, type ExitCode } from "./exit.ts";
-import { defaultWorkers } from "./pool.ts";
-import { createProgress } from "./progress.ts";
-import { writeWhole } from "./files.ts";
+import { hunt, type HuntResult } from "./hunt.ts";
+import { type Control, NEGATIVE_CONTROLS } from "./controls.ts";
+import { MUTATIONS } from "./mutations.ts";
+import type { Mutation } from "./mutation.ts";
+import { killPage, KILLS_PAGE, killTable, recordedSeeds } from "./table.ts";
+import { ORACLE_NAMES } from "../../packages/simulator/src/oracles/index.ts";
+import { createSandbox, type Sandbox } from "./sandbox.ts";
+import { ROOT } from "../gate/checkout.ts";
+import { fingerprint } from "../../packages/simulator/src/cli/fingerprint.ts";
+import { EXIT, type ExitCode } from "../../packages/simulator/src/cli/exit.ts";
+import { defaultWorkers } from "../../packages/simulator/src/cli/pool.ts";
+import { createProgress } from "../../packages/simulator/src/cli/progress.ts";
+import { writeWhole } from "../../packages/simulator/src/cli/files.ts";
 
 /** The seeds that the unmutated copy must pass at both depths. If it fails them, the table means nothing. */
 const UNMUTATED: readonly Mutation[] = [
@@ -66,9 +68,8 @@ function load(path: string, print: string): State {
 }
 
 export async function kill({ only, part, workers, out, state, print }: KillFlags): Promise<ExitCode> {
-  const root = checkoutRoot();
-  const statePath = state ?? join(root, "node_modules/.cache/narses-sim/kill.json");
-  let saved = load(statePath, fingerprint(root));
+  const statePath = state ?? join(ROOT, "node_modules/.cache/narses-sim/kill.json");
+  let saved = load(statePath, fingerprint(ROOT, ["test/kill"]));
   const isWanted = ({ name }: Mutation, i: number): boolean =>
     (only === undefined || name.toLowerCase().includes(only.toLowerCase())) &&
     (part === undefined || i % part.of === part.index - 1);
@@ -81,7 +82,7 @@ export async function kill({ only, part, workers, out, state, print }: KillFlags
   }
   const results = new Map(saved.results.map((result) => [result.name, result]));
   const queue = [...UNMUTATED, ...controls, ...wanted].filter(({ name }) => !results.has(name));
-  const pagePath = join(root, KILLS_PAGE);
+  const pagePath = join(ROOT, KILLS_PAGE);
   const recorded = recordedSeeds(existsSync(pagePath) ? readFileSync(pagePath, "utf8") : "");
   const total = queue.length;
   const progress = createProgress(total, "mutants");
@@ -93,7 +94,7 @@ export async function kill({ only, part, workers, out, state, print }: KillFlags
   for (const signal of SIGNALS) process.once(signal, stop);
   let done = 0;
   const work = async (): Promise<void> => {
-    const sandbox = createSandbox(root);
+    const sandbox = createSandbox(ROOT);
     sandboxes.add(sandbox);
     try {
       for (let mutation = queue.shift(); mutation !== undefined; mutation = queue.shift()) {

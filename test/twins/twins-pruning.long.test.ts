@@ -5,13 +5,13 @@
  */
 import process from "node:process";
 import { describe, expect, test } from "vitest";
-import { FULL } from "../../../test/support/size.ts";
-import type { Disk } from "../src/engine/disk.ts";
-import { runRound } from "../src/twins/cluster.ts";
-import { type EnumerationOptions, type Leaders, Search } from "../src/twins/enumerate.ts";
-import { type Disks, freshDisks, nodesOf, type Mutant } from "../src/twins/nodes.ts";
-import { compact } from "../src/twins/compact.ts";
-import { type LocalId, swapCopies, type Symmetry } from "../src/twins/symmetry.ts";
+import { FULL } from "../support/size.ts";
+import type { Disk } from "../../packages/simulator/src/engine/disk.ts";
+import { runRound } from "./cluster.ts";
+import { type EnumerationOptions, type Leaders, Search } from "./enumerate.ts";
+import { type Disks, freshDisks, nodesOf, type Mutant } from "./nodes.ts";
+import { compact } from "./compact.ts";
+import { type LocalId, swapCopies, type Symmetry } from "./symmetry.ts";
 
 const ROUNDS = Number(process.env["TWINS_ROUNDS"] ?? 3);
 const N4 = { n: 4, twinned: 1, stopAtViolation: false } as const;

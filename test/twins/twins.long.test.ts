@@ -1,6 +1,6 @@
-/** Runs every Twins scenario of a few rounds. `pnpm sim twins` runs all seven rounds. */
+/** Runs every Twins scenario of a few rounds. `pnpm sim:twins` runs all seven rounds. */
 import { describe, expect, test } from "vitest";
-import { enumerateTwins, LEADERS } from "../src/twins/enumerate.ts";
+import { enumerateTwins, LEADERS } from "./enumerate.ts";
 
 describe.each(["current", "0.3"] as const)("twins under profile %s", (profile) => {
   test.each([0, 1, 2, 3])(

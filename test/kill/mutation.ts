@@ -1,8 +1,8 @@
 /** Describes a mutant: text to replace in a copy of the sources, and the number of seeds allowed for detecting it. */
-import type { FeatureOptions } from "../features/draw.ts";
-import type { FaultKind } from "../options.ts";
-import type { OracleName } from "../oracles/index.ts";
-import type { Depth } from "../base/depth.ts";
+import type { FeatureOptions } from "../../packages/simulator/src/features/draw.ts";
+import type { FaultKind } from "../../packages/simulator/src/options.ts";
+import type { OracleName } from "../../packages/simulator/src/oracles/index.ts";
+import type { Depth } from "../../packages/simulator/src/base/depth.ts";
 
 export interface Edit {
   /** The file's path, relative to `packages/`. */

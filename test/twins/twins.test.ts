@@ -1,13 +1,13 @@
 /**
  * Tests a single Twins round, and that the search can find a violation. `twins.long.test.ts` runs every scenario of
- * three rounds, and `pnpm sim twins` runs all seven rounds.
+ * three rounds, and `pnpm sim:twins` runs all seven rounds.
  */
 import { describe, expect, test } from "vitest";
-import { CHECKPOINT_INTERVAL, runRound } from "../src/twins/cluster.ts";
-import { recoveredLogOf } from "../src/twins/compact.ts";
-import { enumerateTwins, LEADERS } from "../src/twins/enumerate.ts";
-import { type Disks, freshDisks } from "../src/twins/nodes.ts";
-import { Symmetry } from "../src/twins/symmetry.ts";
+import { CHECKPOINT_INTERVAL, runRound } from "./cluster.ts";
+import { recoveredLogOf } from "./compact.ts";
+import { enumerateTwins, LEADERS } from "./enumerate.ts";
+import { type Disks, freshDisks } from "./nodes.ts";
+import { Symmetry } from "./symmetry.ts";
 
 const SHAPE = { n: 4, twinned: 1 } as const;
 const symmetry = new Symmetry({ n: 4, twinned: 1, prepares: 2, checkpointInterval: CHECKPOINT_INTERVAL });

@@ -2,8 +2,8 @@
  * Negative controls, which run correct code with more faults than it tolerates. Each enables a single oracle, which
  * must report a violation.
  */
-import type { OracleName } from "../oracles/index.ts";
-import type { FaultKind, SimOptions } from "../options.ts";
+import type { OracleName } from "../../packages/simulator/src/oracles/index.ts";
+import type { FaultKind, SimOptions } from "../../packages/simulator/src/options.ts";
 import type { Mutation } from "./mutation.ts";
 
 export interface Control extends Mutation {

@@ -1,6 +1,6 @@
 /** The nodes of a Twins cluster: the replicas, and a second copy of some of them under the same key. */
 import { replicaId, type LogRecord, type Profile, type ReplicaId } from "@narses/core";
-import { Disk } from "../engine/disk.ts";
+import { Disk } from "../../packages/simulator/src/engine/disk.ts";
 
 export interface TwinsShape {
   readonly n: number;

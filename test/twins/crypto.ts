@@ -4,8 +4,8 @@
  */
 import type { PeerMessage, Signed, SignedBody, Signer } from "@narses/core";
 import { replicaId } from "@narses/core";
-import { bodyText } from "../engine/content.ts";
-import { createKeyring, type Keyring } from "../engine/keyring.ts";
+import { bodyText } from "../../packages/simulator/src/engine/content.ts";
+import { createKeyring, type Keyring } from "../../packages/simulator/src/engine/keyring.ts";
 
 /** The maximum number of cached signatures per signer. When it is reached, the cache is cleared. */
 const SIGNATURES_KEPT_MAX = 200_000;

@@ -47,7 +47,7 @@
  * picks.
  */
 import type { Digest } from "@narses/core";
-import type { Disk } from "../engine/disk.ts";
+import type { Disk } from "../../packages/simulator/src/engine/disk.ts";
 import { compact } from "./compact.ts";
 import { type Certificate, describe, digest, type LocalState, type Part, slot, view, type Voted } from "./local.ts";
 

@@ -1,17 +1,17 @@
 /**
- * The `twins` command. It runs the whole enumeration as one job per first leader, with progress, a state file of
+ * `pnpm sim:twins` runs the whole enumeration as one job per first leader, with progress, a state file of
  * finished jobs and a summary.
  */
 import { readFileSync, rmSync } from "node:fs";
 import process from "node:process";
 import type { Profile } from "@narses/core";
-import type { Leaders, TwinsProgress } from "../twins/enumerate.ts";
-import type { TwinsAnswer, TwinsJob } from "./twins-job.ts";
-import { EXIT, type ExitCode } from "./exit.ts";
-import { writeWhole } from "./files.ts";
-import { runPool } from "./pool.ts";
-import { clock, createProgress } from "./progress.ts";
-import { ToolError } from "./tool-error.ts";
+import type { Leaders, TwinsProgress } from "./enumerate.ts";
+import type { TwinsAnswer, TwinsJob } from "./job.ts";
+import { EXIT, type ExitCode } from "../../packages/simulator/src/cli/exit.ts";
+import { writeWhole } from "../../packages/simulator/src/cli/files.ts";
+import { runPool } from "../../packages/simulator/src/cli/pool.ts";
+import { clock, createProgress } from "../../packages/simulator/src/cli/progress.ts";
+import { ToolError } from "../../packages/simulator/src/cli/tool-error.ts";
 
 export interface TwinsFlags {
   readonly n: number;
@@ -117,7 +117,7 @@ export async function twins({
     const firstLeader = open.shift();
     return firstLeader === undefined
       ? undefined
-      : { type: "twins", n, twinned, rounds, firstLeader, leaders, profile: kept.profile, stopAtViolation: false };
+      : { n, twinned, rounds, firstLeader, leaders, profile: kept.profile, stopAtViolation: false };
   };
   const done = ({ firstLeader }: TwinsJob, answer: Share): boolean => {
     kept = { ...kept, shares: { ...kept.shares, [firstLeader]: answer } };
