@@ -8,8 +8,11 @@ export const COMMITS = {
   "0.4": "a8082a15",
   "0.5": "25a91443",
   "0.6": "862d6957",
+  "0.7": "bd5abadb",
 };
 export type OldRelease = keyof typeof COMMITS;
 
 export const hasHistory = (): boolean =>
-  spawnSync("git", ["cat-file", "-e", COMMITS["0.1"]], { cwd: new URL(".", import.meta.url) }).status === 0;
+  Object.values(COMMITS).every(
+    (commit) => spawnSync("git", ["cat-file", "-e", commit], { cwd: new URL(".", import.meta.url) }).status === 0,
+  );

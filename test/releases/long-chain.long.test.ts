@@ -1,4 +1,4 @@
-/** A cluster whose links exceed a replica's answer and a cluster file serves the clients of every recent release. */
+/** A cluster whose links exceed a replica's answer and a cluster file still serves its commands and clients. */
 import { cpSync, readFileSync } from "node:fs";
 import { toHex } from "@narses/core";
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
@@ -37,10 +37,10 @@ test("with the founding file, a command submits, and saves a snapshot that verif
   await site.ok("snapshot verify @state.snapshot --cluster @first.json");
 });
 
-test.runIf(hasHistory()).each(["0.5", "0.6"] as const)(
-  "a client of release %s is served with the founding file, and with the saved one",
-  async (release) => {
-    const open = await clientOf(release, site.path(release));
+test.runIf(hasHistory())(
+  "a client of release 0.7 is served with the founding file, and with the saved one",
+  async () => {
+    const open = await clientOf("0.7", site.path("0.7"));
     for (const file of ["first.json", "saved.json"]) {
       await using client = await open(readFileSync(site.path(file), "utf8"));
       await client.submit(0, { timeoutMs: 120_000 });

@@ -31,7 +31,7 @@ async function bundle(contents: string, resolveDir: string, outfile: string, plu
     bundle: true,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
     conditions: ["@narses/source"],
     external: ["classic-level", "esbuild", "@opentelemetry/*"],
     logLevel: "silent",
@@ -70,8 +70,8 @@ const OWN_CLUSTER: Plugin = {
   },
 };
 
-export async function clientOf(release: OldRelease | "0.7", folder: string): Promise<Open> {
-  const tree = release === "0.7" ? ROOT : install(release, folder);
+export async function clientOf(release: OldRelease, folder: string): Promise<Open> {
+  const tree = install(release, folder);
   return (await bundle(CLIENT, tree, join(folder, "client.mjs"), [OWN_CLUSTER])).open;
 }
 
@@ -79,14 +79,12 @@ const LEDGER_CLIENTS = `
 import { createLedger } from "./apps/ledger/src/state-machine/machine.ts";
 import { hasher } from "./packages/crypto/src/index.ts";
 import { follow } from "./packages/narses/src/index.ts";
-export { connect } from "./packages/narses/src/index.ts";
+export { connect, signingKeyFromSeed } from "./packages/narses/src/index.ts";
+export { Epochs } from "./packages/narses/src/client.ts";
+export { encodePayload, requestId, seqNum, sessionNumber } from "./packages/narses/src/protocol.ts";
 export const followLedger = (options) => follow({ ...options, app: createLedger(hasher) });`;
 
 export const ledgerClientsOf = (tree: string) => bundle(LEDGER_CLIENTS, tree, join(tree, "clients.mjs"));
-
-export const pageClientOf = async (tree: string) =>
-  (await bundle('export { connectGateway } from "./packages/client/src/index.ts";', tree, join(tree, "page.mjs")))
-    .connectGateway;
 
 const LATER = `
 export { connect, createCluster, startReplica } from "./packages/narses/src/index.ts";

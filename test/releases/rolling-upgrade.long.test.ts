@@ -1,0 +1,176 @@
+/**
+ * Four parties take the recommended ledger from release 0.7 to today's code, one by one. The real clients, gateway and
+ * mirror of 0.7 use it all the time.
+ */
+import { randomUUID } from "node:crypto";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { connect, loadCluster, loadKeyFile } from "narses";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { root as TODAY } from "../docs/pages.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+import { reservePorts } from "../support/ports.ts";
+import { Child, run } from "../support/processes.ts";
+import { eventually } from "../support/wait.ts";
+import { hasHistory } from "./history.ts";
+import { PAYEE, PAYER, Payers, throughGateway } from "./payers.ts";
+import { install, ledgerClientsOf } from "./programs.ts";
+
+const PARTIES = ["acme", "birch", "cobalt", "delta"];
+const timeouts = { connectMs: 120_000, operationMs: 120_000 };
+
+interface Row {
+  readonly release: string;
+  readonly primary: number;
+}
+
+/** Runs the ledger's commands of any release in one folder. A release is named by the root of its checkout. */
+class Bank {
+  readonly cwd = temporaryDirectory();
+  readonly #token = randomUUID();
+  #port = 0;
+
+  #argv(tree: string, line: string): readonly string[] {
+    return [join(tree, "apps/ledger/bin/narses-ledger.js"), ...line.split(" ")];
+  }
+
+  async run(tree: string, line: string): Promise<Record<string, unknown>> {
+    const output = await run(process.execPath, this.#argv(tree, `${line} --json`), { cwd: this.cwd });
+    return JSON.parse(output) as Record<string, unknown>;
+  }
+
+  async start(tree: string, line: string): Promise<Child> {
+    const child = new Child(process.execPath, this.#argv(tree, line), { cwd: this.cwd }).logOnFailure();
+    await child.printed(/^ready/);
+    return child;
+  }
+
+  /** Founds the ledger as the manual recommends. Its checkpoints are frequent, so that the roll passes many. */
+  async found(tree: string): Promise<void> {
+    const ports = await reservePorts(PARTIES.length);
+    for (const [id, party] of PARTIES.entries())
+      await this.run(tree, `member new ${party} --host 127.0.0.1:${ports[id]} --manager`);
+    const flags = [
+      "--strict --rules 6 --clients application --asset EUR:2:acme --set checkpointInterval=16 --set logWindow=32",
+      ...PARTIES.map((party, id) => `--member ${party}/member.json --grant ${party}=DE??1000000${id + 1}`),
+    ];
+    const { fingerprint } = await this.run(tree, `init founding ${flags.join(" ")}`);
+    for (const party of PARTIES)
+      await this.run(tree, `member join ${party} --cluster founding/cluster.json --fingerprint ${String(fingerprint)}`);
+  }
+
+  async serve(tree: string): Promise<Child> {
+    [this.#port = 0] = await reservePorts(1);
+    writeFileSync(join(this.cwd, "tokens"), `payer ${this.#token}\n`, { mode: 0o600 });
+    return this.start(
+      tree,
+      `serve --dir birch --key birch/admin.key --tokens tokens --timeout 120 --port ${this.#port}`,
+    );
+  }
+
+  /** Calls a route of the gateway. A body makes it a POST. */
+  async call(route: string, body?: object): Promise<unknown> {
+    const headers = { authorization: `Bearer ${this.#token}`, "content-type": "application/json" };
+    const post = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
+    const response = await fetch(`http://127.0.0.1:${this.#port}/api/v1/${route}`, { headers, ...post });
+    if (!response.ok) throw new RangeError(`${route} answered ${response.status}: ${await response.text()}`);
+    return response.json();
+  }
+
+  /** Returns the sorted idempotency keys of the payee's statement. */
+  async statement(): Promise<readonly string[]> {
+    const keys: string[] = [];
+    let query = "";
+    for (;;) {
+      const answer = await this.call(`accounts/${PAYEE}/statement?limit=200${query}`);
+      const { movements, before } = answer as { movements: { idempotencyKey: string }[]; before?: string };
+      keys.push(...movements.map(({ idempotencyKey }) => idempotencyKey));
+      if (before === undefined) return keys.sort();
+      query = `&before=${before}`;
+    }
+  }
+}
+
+describe.runIf(hasHistory())("with the history of the repository", () => {
+  test("a ledger rolls from 0.7 to today's code under load, and every payment executes once", async () => {
+    const bank = new Bank();
+    const old = install("0.7", join(bank.cwd, "0.7"), true);
+    await bank.found(old);
+    const replicas = await Promise.all(PARTIES.map((party) => bank.start(old, `start --home ${party}`)));
+    await bank.run(old, `account create ${PAYER} --asset EUR --opening 900000.00 --dir acme`);
+    await bank.run(old, `account create ${PAYEE} --dir birch`);
+    const gateway = await bank.serve(old);
+
+    const cluster = join(bank.cwd, "founding/cluster.json");
+    const as = (party: string) => ({ cluster, key: join(bank.cwd, party, "admin.key"), timeouts });
+    const installed = await ledgerClientsOf(old);
+    const mirror = await installed.followLedger({ ...as("cobalt"), dir: join(bank.cwd, "mirror") });
+    onTestFinished(() => mirror.close());
+    const oldClient = await installed.connect(as("acme"));
+    onTestFinished(() => oldClient.close());
+    const payers = new Payers();
+    payers.add("direct", (payment) => oldClient.submit(payment));
+    const key = installed.signingKeyFromSeed(loadKeyFile(as("acme").key).seed);
+    payers.add("gateway", throughGateway(installed, key, bank.call.bind(bank), await loadCluster(cluster)));
+    await payers.goOn();
+
+    const upgraded = new Set<number>();
+    async function upgrade(id: number): Promise<void> {
+      await replicas[id]?.kill("SIGTERM");
+      replicas[id] = await bank.start(TODAY, `start --home ${PARTIES[id]}`);
+      upgraded.add(id);
+      await payers.goOn();
+    }
+    /** Checks which replicas run 0.7, and returns the primary on which all of them agree. */
+    const primary = (tree: string): Promise<number> =>
+      eventually(async () => {
+        const rows = (await bank.run(tree, "status --dir acme"))["replicas"] as readonly Row[];
+        expect(rows.map(({ release }) => release !== "0.7.0")).toEqual(PARTIES.map((_, id) => upgraded.has(id)));
+        expect(new Set(rows.map((row) => row.primary)).size).toBe(1);
+        return rows[0]?.primary ?? -1;
+      });
+    async function payWithCommand(idempotencyKey: string): Promise<void> {
+      await bank.run(TODAY, `transfer ${PAYER} ${PAYEE} 1.00 EUR --idempotency-key ${idempotencyKey} --dir acme`);
+      payers.paid.push(idempotencyKey);
+    }
+
+    // The next in line goes first, so it leads the mixed cluster once the primary stops.
+    const first = await primary(old);
+    const after = (steps: number): number => (first + steps) % PARTIES.length;
+    await upgrade(after(1));
+    const newClient = await connect(as("acme"));
+    onTestFinished(() => newClient.close());
+    payers.add("today", (payment) => newClient.submit(payment));
+    await payWithCommand("under-old-primary");
+    await payers.goOn();
+    expect(await primary(TODAY)).toBe(first);
+
+    await replicas[first]?.kill("SIGTERM");
+    await payers.goOn();
+    await upgrade(first);
+    await payWithCommand("under-new-primary");
+    expect(await primary(TODAY)).toBe(after(1));
+
+    await upgrade(after(2));
+    await upgrade(after(3));
+    await primary(old);
+
+    await bank.run(TODAY, "cluster plan plan.json --set sessionsMax=5000 --dir acme");
+    for (const party of PARTIES.slice(0, 3))
+      await bank.run(TODAY, `cluster approve plan.json --home ${party} --client-key ${party}/admin.key`);
+    await payers.goOn();
+    await payers.stop();
+    expect(oldClient.epochs.current.cluster).toMatchObject({ epoch: 1, parameters: { sessionsMax: 5000 } });
+
+    const balance = `"${payers.paid.length}.00"`;
+    expect(JSON.stringify(await bank.run(TODAY, `account show ${PAYEE} --dir birch`))).toContain(balance);
+    await mirror.sync({ timeoutMs: 120_000 });
+    expect(JSON.stringify((await mirror.query({ type: "account", id: PAYEE })).result)).toContain(balance);
+    await eventually(async () => expect(await bank.statement()).toEqual(payers.paid.toSorted()));
+    // Today's gateway continues the history that the old one wrote.
+    await gateway.kill("SIGTERM");
+    await bank.serve(TODAY);
+    await eventually(async () => expect(await bank.statement()).toEqual(payers.paid.toSorted()));
+    await bank.run(TODAY, "verify chain --dir delta");
+  });
+});
