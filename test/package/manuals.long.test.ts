@@ -16,9 +16,10 @@ import { buildRulesFor, messageLog, outputOf } from "./manuals/runs.ts";
 const isBlock = (file: string): boolean => /\.md\/\d+\./.test(file);
 
 /** Puts the examples into their context. Unless the plan has another, a page's `./app.ts` is the counter. */
-function filesOf(examples: Examples, { context, holds }: Plan): Examples {
+function filesOf(examples: Examples, { context, holds, leftOut }: Plan): Examples {
   const files: Record<string, string> = { "prelude.ts": PRELUDE, ...context };
   for (const [file, code] of Object.entries(examples)) {
+    if (leftOut.includes(file)) continue;
     if (code.includes('"@narses/')) continue; // Users cannot import the packages of the workspace.
     const check = file in holds ? `if (!(${holds[file]})) throw new RangeError("${file} has a wrong outcome");` : "";
     files[file] = `${context[file] ?? ""}${code}${check}`;

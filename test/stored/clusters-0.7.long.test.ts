@@ -1,7 +1,7 @@
 /** Opens the clusters that release 0.7 stored, and writes to each. The README says what they hold. */
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { follow, loadRules } from "narses";
+import { createKeyFile, follow, loadRules } from "narses";
 import { beforeAll, expect, test } from "vitest";
 import { create, getData } from "../../apps/zookeeper/test/support/calls.ts";
 import { Client } from "../../apps/zookeeper/test/support/client.ts";
@@ -46,8 +46,9 @@ test("a ledger with rules 4 pays nothing twice, before or after an upgrade of it
 test("a ledger that was made strict late keeps its runs of both kinds, and its statements", async () => {
   const sample = new Sample("0.7");
   const ledger = (command: string): Promise<string> => sample.run(`narses-ledger ${command} --dir late`);
-  await ledger("verify receipt late.receipt");
   await sample.startReplicas("narses-ledger start", "late");
+  await ledger("cluster show --save linked.json");
+  await sample.run("narses-ledger verify receipt late.receipt --cluster linked.json");
 
   await ledger("import late/before.csv --batch-id january");
   await ledger("import late/after.csv --batch-id february");
@@ -79,7 +80,7 @@ test("the recommended ledger keeps its proofs, its replaced key, its run and its
   await Promise.all(parties.map((party) => sample.start(`narses-ledger start --home bank/${party}`)));
   expect(await balance()).toContain("975.50");
   const transfer = `transfer ${PAYER} ${PAYEE} 0.50 EUR`;
-  await expect(acme(`${transfer} --key bank/pay-1.key`)).rejects.toThrow("UNAUTHORIZED");
+  await expect(acme(`${transfer} --key bank/pay-1.key`)).rejects.toThrow("belongs to no party");
   await acme("import bank/april.csv --batch-id 2027-04 --key bank/pay-2.key");
   await acme(`${transfer} --idempotency-key inv-9 --key bank/pay-2.key`);
   expect(await balance()).toContain("975.50");
@@ -101,8 +102,8 @@ test("a cluster that admits by party serves its user, and no stranger", async ()
   const ask = (key: string): Promise<unknown> => sample.json(`narses query "note" --dir notes --key ${key}`);
   await sample.startReplicas("narses start --app rules", "notes");
   expect(await ask("user.key")).toMatchObject({ result: "Grüße" });
-  await sample.run("narses key create stranger.key");
-  await expect(ask("stranger.key")).rejects.toThrow("UNAUTHORIZED");
+  createKeyFile(join(sample.directory, "stranger.key"), { kind: "client" });
+  await expect(ask("stranger.key")).rejects.toThrow("belongs to no party");
   await sample.run('narses submit {"key":"note","value":"new"} --dir notes --key user.key');
   expect(await ask("user.key")).toMatchObject({ result: "new" });
 });

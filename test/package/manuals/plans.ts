@@ -13,6 +13,8 @@ import {
 type ByFile<T> = Readonly<Record<string, T>>;
 
 export interface Plan {
+  /** The blocks that were no valid code under their own release. */
+  readonly leftOut: readonly string[];
   /** The code that goes before a fragment, or into a file that a page assumes. */
   readonly context: ByFile<string>;
   /** The fragments that cannot run, because they need values or events that their page does not show. */
@@ -31,6 +33,7 @@ export interface Plan {
 
 export const PLANS: Readonly<Record<string, Plan>> = {
   "0.7": {
+    leftOut: ["operate/parties.md/9.js"],
     context: {
       "README.md/app.ts": 'export * from "./59.ts";',
       "build/database.md/6.ts": "Object.assign(globalThis, { loadPosition() {}, saveInOneTransaction() {} });",
@@ -42,7 +45,6 @@ export const PLANS: Readonly<Record<string, Plan>> = {
       "build/timers-and-events.md/64.ts",
       "build/work.md/42.ts",
       "operate/from-a-program.md/44.js",
-      "operate/parties.md/9.js",
     ],
     programs: {
       "README.md/78.ts": fourCounters,
