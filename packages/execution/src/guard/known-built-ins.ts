@@ -1,6 +1,7 @@
 /**
- * Lists the built-ins that every supported version of Node has. The guard finds the use of any other, so a later Node
- * needs no entry here. `traps.ts` and `version-traps.ts` trap those of the known ones that are not deterministic.
+ * Lists the built-ins of Node 26 that rules may use. The guard finds the use of any other, so a later Node needs no
+ * entry here. `Temporal`, `navigator` and the like are missing on purpose, because they read the clock, the zone or the
+ * machine. `traps.ts` and `version-traps.ts` trap those of the known ones that are not deterministic.
  */
 import crypto from "node:crypto";
 import util from "node:util";
@@ -28,31 +29,32 @@ export const KNOWN_BUILT_INS: readonly KnownMembers[] = [
   known(
     globalThis,
     "globalThis",
-    `AbortController AbortSignal AggregateError Array ArrayBuffer atob Atomics BigInt BigInt64Array
-    BigUint64Array Blob Boolean BroadcastChannel btoa Buffer ByteLengthQueuingStrategy clearImmediate
-    clearInterval clearTimeout CompressionStream console CountQueuingStrategy crypto Crypto CryptoKey
-    CustomEvent DataView Date decodeURI decodeURIComponent DecompressionStream DOMException encodeURI
-    encodeURIComponent Error escape eval EvalError Event EventTarget fetch File FinalizationRegistry
-    Float32Array Float64Array FormData Function global globalThis Headers Infinity Int16Array Int32Array
-    Int8Array Intl isFinite isNaN JSON Map Math MessageChannel MessageEvent MessagePort NaN Number Object
-    parseFloat parseInt Performance performance PerformanceEntry PerformanceMark PerformanceMeasure
-    PerformanceObserver PerformanceObserverEntryList PerformanceResourceTiming process Promise Proxy
-    queueMicrotask RangeError ReadableByteStreamController ReadableStream ReadableStreamBYOBReader
-    ReadableStreamBYOBRequest ReadableStreamDefaultController ReadableStreamDefaultReader ReferenceError
-    Reflect RegExp Request Response Set setImmediate setInterval setTimeout SharedArrayBuffer String
-    structuredClone SubtleCrypto Symbol SyntaxError TextDecoder TextDecoderStream TextEncoder
-    TextEncoderStream TransformStream TransformStreamDefaultController TypeError Uint16Array Uint32Array
-    Uint8Array Uint8ClampedArray undefined unescape URIError URL URLSearchParams WeakMap WeakRef WeakSet
-    WebAssembly WritableStream WritableStreamDefaultController WritableStreamDefaultWriter`,
+    `AbortController AbortSignal AggregateError Array ArrayBuffer AsyncDisposableStack atob Atomics BigInt
+    BigInt64Array BigUint64Array Blob Boolean BroadcastChannel btoa Buffer ByteLengthQueuingStrategy
+    clearImmediate clearInterval clearTimeout CompressionStream console CountQueuingStrategy crypto Crypto
+    CryptoKey CustomEvent DataView Date decodeURI decodeURIComponent DecompressionStream DisposableStack
+    DOMException encodeURI encodeURIComponent Error escape eval EvalError Event EventTarget fetch File
+    FinalizationRegistry Float16Array Float32Array Float64Array FormData Function global globalThis Headers
+    Infinity Int16Array Int32Array Int8Array Intl isFinite isNaN Iterator JSON Map Math MessageChannel
+    MessageEvent MessagePort NaN Number Object parseFloat parseInt Performance performance PerformanceEntry
+    PerformanceMark PerformanceMeasure PerformanceObserver PerformanceObserverEntryList
+    PerformanceResourceTiming process Promise Proxy queueMicrotask RangeError ReadableByteStreamController
+    ReadableStream ReadableStreamBYOBReader ReadableStreamBYOBRequest ReadableStreamDefaultController
+    ReadableStreamDefaultReader ReferenceError Reflect RegExp Request Response Set setImmediate setInterval
+    setTimeout SharedArrayBuffer String structuredClone SubtleCrypto SuppressedError Symbol SyntaxError
+    TextDecoder TextDecoderStream TextEncoder TextEncoderStream TransformStream
+    TransformStreamDefaultController TypeError Uint16Array Uint32Array Uint8Array Uint8ClampedArray undefined
+    unescape URIError URL URLSearchParams WeakMap WeakRef WeakSet WebAssembly WritableStream
+    WritableStreamDefaultController WritableStreamDefaultWriter`,
   ),
   known(
     Math,
     "Math",
-    `abs acos acosh asin asinh atan atan2 atanh cbrt ceil clz32 cos cosh E exp expm1 floor fround hypot imul
-    LN10 LN2 log log10 LOG10E log1p log2 LOG2E max min PI pow random round sign sin sinh sqrt SQRT1_2 SQRT2
-    tan tanh trunc`,
+    `abs acos acosh asin asinh atan atan2 atanh cbrt ceil clz32 cos cosh E exp expm1 f16round floor fround
+    hypot imul LN10 LN2 log log10 LOG10E log1p log2 LOG2E max min PI pow random round sign sin sinh sqrt
+    SQRT1_2 SQRT2 tan tanh trunc`,
   ),
-  known(JSON, "JSON", `parse stringify`),
+  known(JSON, "JSON", `isRawJSON parse rawJSON stringify`),
   known(
     Reflect,
     "Reflect",
@@ -65,13 +67,17 @@ export const KNOWN_BUILT_INS: readonly KnownMembers[] = [
     `Collator DateTimeFormat DisplayNames getCanonicalLocales ListFormat Locale NumberFormat PluralRules
     RelativeTimeFormat Segmenter supportedValuesOf`,
   ),
-  known(Atomics, "Atomics", `add and compareExchange exchange isLockFree load notify or store sub wait waitAsync xor`),
+  known(
+    Atomics,
+    "Atomics",
+    `add and compareExchange exchange isLockFree load notify or pause store sub wait waitAsync xor`,
+  ),
   known(
     Object,
     "Object",
     `assign create defineProperties defineProperty entries freeze fromEntries getOwnPropertyDescriptor
-    getOwnPropertyDescriptors getOwnPropertyNames getOwnPropertySymbols getPrototypeOf hasOwn is isExtensible
-    isFrozen isSealed keys preventExtensions seal setPrototypeOf values`,
+    getOwnPropertyDescriptors getOwnPropertyNames getOwnPropertySymbols getPrototypeOf groupBy hasOwn is
+    isExtensible isFrozen isSealed keys preventExtensions seal setPrototypeOf values`,
   ),
   known(
     Object.prototype,
@@ -81,7 +87,7 @@ export const KNOWN_BUILT_INS: readonly KnownMembers[] = [
   ),
   known(Function, "Function", ""),
   known(Function.prototype, "function", `apply arguments bind call caller toString`),
-  known(Array, "Array", `from isArray of`),
+  known(Array, "Array", `from fromAsync isArray of`),
   known(
     Array.prototype,
     "array",
@@ -131,8 +137,7 @@ export const KNOWN_BUILT_INS: readonly KnownMembers[] = [
   known(
     RegExp,
     "RegExp",
-    `$& $' $+ $1 $2 $3 $4 $5 $6 $7 $8 $9 $_ $\` input lastMatch lastParen leftContext
-    rightContext`,
+    `$& $' $+ $1 $2 $3 $4 $5 $6 $7 $8 $9 $\` $_ escape input lastMatch lastParen leftContext rightContext`,
   ),
   known(
     RegExp.prototype,
@@ -140,28 +145,41 @@ export const KNOWN_BUILT_INS: readonly KnownMembers[] = [
     `compile dotAll exec flags global hasIndices ignoreCase multiline source sticky test toString unicode
     unicodeSets`,
   ),
-  known(Error, "Error", `captureStackTrace prepareStackTrace stackTraceLimit`),
+  known(Error, "Error", `captureStackTrace isError prepareStackTrace stackTraceLimit`),
   known(Error.prototype, "error", `message toString`),
-  known(Map, "Map", ""),
-  known(Map.prototype, "map", `clear delete entries forEach get has keys set size values`),
+  known(Map, "Map", `groupBy`),
+  known(
+    Map.prototype,
+    "map",
+    `clear delete entries forEach get getOrInsert getOrInsertComputed has keys set size values`,
+  ),
   known(Set, "Set", ""),
-  known(Set.prototype, "set", `add clear delete entries forEach has keys size values`),
+  known(
+    Set.prototype,
+    "set",
+    `add clear delete difference entries forEach has intersection isDisjointFrom isSubsetOf isSupersetOf keys
+    size symmetricDifference union values`,
+  ),
   known(WeakMap, "WeakMap", ""),
-  known(WeakMap.prototype, "weakMap", `delete get has set`),
+  known(WeakMap.prototype, "weakMap", `delete get getOrInsert getOrInsertComputed has set`),
   known(WeakSet, "WeakSet", ""),
   known(WeakSet.prototype, "weakSet", `add delete has`),
   known(ArrayBuffer, "ArrayBuffer", `isView`),
-  known(ArrayBuffer.prototype, "arrayBuffer", `byteLength maxByteLength resizable resize slice`),
+  known(
+    ArrayBuffer.prototype,
+    "arrayBuffer",
+    `byteLength detached maxByteLength resizable resize slice transfer transferToFixedLength`,
+  ),
   known(DataView, "DataView", ""),
   known(
     DataView.prototype,
     "dataView",
-    `buffer byteLength byteOffset getBigInt64 getBigUint64 getFloat32 getFloat64 getInt16 getInt32 getInt8
-    getUint16 getUint32 getUint8 setBigInt64 setBigUint64 setFloat32 setFloat64 setInt16 setInt32 setInt8
-    setUint16 setUint32 setUint8`,
+    `buffer byteLength byteOffset getBigInt64 getBigUint64 getFloat16 getFloat32 getFloat64 getInt16 getInt32
+    getInt8 getUint16 getUint32 getUint8 setBigInt64 setBigUint64 setFloat16 setFloat32 setFloat64 setInt16
+    setInt32 setInt8 setUint16 setUint32 setUint8`,
   ),
-  known(Uint8Array, "Uint8Array", `BYTES_PER_ELEMENT`),
-  known(Uint8Array.prototype, "bytes", `BYTES_PER_ELEMENT`),
+  known(Uint8Array, "Uint8Array", `BYTES_PER_ELEMENT fromBase64 fromHex`),
+  known(Uint8Array.prototype, "bytes", `BYTES_PER_ELEMENT setFromBase64 setFromHex toBase64 toHex`),
   known(
     Buffer,
     "Buffer",
@@ -184,7 +202,7 @@ export const KNOWN_BUILT_INS: readonly KnownMembers[] = [
     writeUint16LE writeUInt32BE writeUint32BE writeUInt32LE writeUint32LE writeUInt8 writeUint8 writeUIntBE
     writeUintBE writeUIntLE writeUintLE`,
   ),
-  known(Promise, "Promise", `all allSettled any race reject resolve`),
+  known(Promise, "Promise", `all allSettled any race reject resolve try withResolvers`),
   known(Promise.prototype, "promise", `catch finally then`),
   known(TextEncoder, "TextEncoder", ""),
   known(TextEncoder.prototype, "textEncoder", `encode encodeInto encoding`),
@@ -204,7 +222,12 @@ export const KNOWN_BUILT_INS: readonly KnownMembers[] = [
     findLastIndex forEach includes indexOf join keys lastIndexOf map reduce reduceRight reverse set slice
     some sort subarray toLocaleString toReversed toSorted toString values with`,
   ),
-  known(getPrototypeOf(getPrototypeOf([].values())), "iterator", ""),
+  known(
+    getPrototypeOf(getPrototypeOf([].values())),
+    "iterator",
+    `drop every filter find flatMap forEach map reduce some take toArray`,
+  ),
+  known(Iterator, "Iterator", "concat from"),
   known(getPrototypeOf(performance), "performance", "now timeOrigin"),
   known(
     crypto,

@@ -1,7 +1,6 @@
 /** Observes the calls whose results differ between versions of Node, or between the stacks of two machines. */
 import crypto from "node:crypto";
 
-const NEWER = "Node 20 lacks it";
 const URLS = "versions of Node parse some addresses differently. In a schema, use a regular expression";
 const ENCODINGS = "versions of Node decode some bytes differently. Use UTF-8";
 const MESSAGES = "its text differs between versions of Node. Write your own";
@@ -23,7 +22,6 @@ export interface Watched {
   readonly counts?: (args: readonly unknown[]) => boolean;
 }
 
-const ITERATOR: unknown = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
 const isLong = (args: readonly unknown[]): boolean => args.length > ARGUMENTS_MAX;
 const isOtherEncoding = ([label = "utf-8"]: readonly unknown[]): boolean => !/^utf-?8$/i.test(String(label));
 
@@ -35,30 +33,9 @@ export const WATCHED: readonly Watched[] = [
   { owner: String, name: "String", keys: "fromCharCode fromCodePoint", why: STACK, counts: isLong },
   { owner: Math, name: "Math", keys: "max min", why: STACK, counts: isLong },
   { owner: crypto, name: "crypto", keys: "randomBytes randomFillSync randomInt randomUUID", why: RANDOM },
-  { owner: Object, name: "Object", keys: "groupBy", why: NEWER },
-  { owner: Map, name: "Map", keys: "groupBy", why: NEWER },
-  { owner: Map.prototype, name: "map", keys: "getOrInsert getOrInsertComputed", why: NEWER },
-  { owner: Math, name: "Math", keys: "f16round sumPrecise", why: NEWER },
-  { owner: RegExp, name: "RegExp", keys: "escape", why: NEWER },
-  { owner: Error, name: "Error", keys: "isError", why: NEWER },
-  { owner: JSON, name: "JSON", keys: "rawJSON", why: NEWER },
-  { owner: Uint8Array, name: "Uint8Array", keys: "fromBase64 fromHex", why: NEWER },
-  { owner: Uint8Array.prototype, name: "bytes", keys: "toBase64 toHex", why: NEWER },
-  {
-    owner: Set.prototype,
-    name: "set",
-    keys: "difference intersection isDisjointFrom isSubsetOf isSupersetOf symmetricDifference union",
-    why: NEWER,
-  },
-  {
-    owner: ITERATOR,
-    name: "iterator",
-    keys: "drop every filter find flatMap forEach map reduce some take toArray",
-    why: NEWER,
-  },
 ];
 
-/** Replaces a function with a proxy, if this version of Node has it. */
+/** Replaces a function with a proxy, if it exists. */
 function replace(owner: object, key: string, handler: ProxyHandler<object>, undo: Undo): void {
   const descriptor = Object.getOwnPropertyDescriptor(owner, key);
   const real: unknown = descriptor?.configurable === true ? Reflect.get(owner, key) : undefined;
