@@ -54,7 +54,7 @@ export async function bundleProgram(entry: URL): Promise<Program> {
     bundle: true,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
     conditions: ["@narses/source"],
     plugins: [natives],
     logLevel: "silent",

@@ -47,7 +47,7 @@ const FOR_NODE = {
   bundle: true,
   format: "esm",
   platform: "node",
-  target: "node20",
+  target: "node26",
   legalComments: "none",
   logLevel: "silent",
   banner: {

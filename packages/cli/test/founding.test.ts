@@ -4,7 +4,6 @@ import { fileURLToPath } from "node:url";
 import { DEFAULT_PARAMETERS } from "@narses/core";
 import { fingerprintOf, loadCluster, loadMember } from "@narses/host";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { checkNode } from "../src/doctor/machine.ts";
 import { checkClock } from "../src/doctor/peers.ts";
 import { Site } from "./site.ts";
 
@@ -111,10 +110,6 @@ test("doctor judges the clock by most of the peers, and Node by the supported ve
       { parameters: DEFAULT_PARAMETERS },
     ).level;
   expect([levelOf(0, 0, 60_000), levelOf(-9_000, -9_000, 0), levelOf()]).toEqual(["ok", "failure", "warning"]);
-  const levels = ["20.18.0", "20.19.0", "21.7.0", "22.11.0", "24.0.0", "26.0.0"].map(
-    (version) => checkNode(version).level,
-  );
-  expect(levels).toEqual(["failure", "warning", "failure", "failure", "warning", "ok"]);
 });
 
 test("a party neither reviews nor joins a file with a mistyped parameter", async () => {

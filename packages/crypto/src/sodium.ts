@@ -13,8 +13,6 @@ interface SodiumNative {
 
 /** Loads the backend. Returns undefined if the package or its binary is missing. */
 export function loadSodium(): RawBackend | undefined {
-  // The binary needs Node-API 10. On an older Node it would crash the process instead of throwing.
-  if (Number(process.versions["napi"]) < 10) return undefined;
   let sodium: SodiumNative;
   try {
     sodium = createRequire(import.meta.url)("sodium-native") as SodiumNative;

@@ -12,7 +12,7 @@ const checkout = new URL("../build/checkout.mjs", import.meta.url);
 export async function start(program) {
   // SIGUSR1 would open Node's debugger, which would still be open when the program has loaded its keys.
   if (process.platform !== "win32") process.on("SIGUSR1", () => undefined);
-  module.enableCompileCache?.(); // Node 22.1 and later
+  module.enableCompileCache();
   const directory = existsSync(checkout)
     ? await (await import(checkout.href)).freshBundle()
     : new URL("../../../dist/", import.meta.url);

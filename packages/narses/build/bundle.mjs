@@ -7,6 +7,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { nodeRefusal } from "../bin/node-refusal.js";
 import { DirectImports } from "./direct.mjs";
 
 /** The root of the checkout or of the installed package. */
@@ -115,13 +116,14 @@ const ours = (sources, outdir, modules) => ({
 
 /**
  * Bundled CommonJS code loads Node's modules with `require`. `import.meta` is empty once a user has bundled these files
- * as CommonJS.
+ * as CommonJS. Each file refuses an older Node, because any of them may be the first to run.
  */
 const BANNER = [
   'import { createRequire as requireFrom } from "node:module";',
   'import { pathToFileURL as urlOfBundle } from "node:url";',
   "const BUNDLE_URL = import.meta.url ?? urlOfBundle(__filename).href;",
   "const require = requireFrom(BUNDLE_URL);",
+  `{ const refusal = (${nodeRefusal})(); if (refusal !== undefined) throw new Error(refusal); }`,
 ].join(" ");
 
 /**
@@ -140,7 +142,9 @@ export async function bundleForNode(outdir, entries, names = {}) {
     chunkNames: "[name]-[hash]",
     format: "esm",
     platform: "node",
-    target: "node20",
+    target: "node26",
+    // Node parses all files before it runs one, so an older Node would report this syntax instead of the refusal.
+    supported: { using: false },
     conditions: ["@narses/source"],
     define: { NARSES_MODULES: JSON.stringify({ ...NAMES, ...names }), "import.meta.url": "BUNDLE_URL" },
     external,

@@ -13,6 +13,7 @@ const stampPath = join(cache, "stamp.json");
 
 /** A bundle also depends on the bundling scripts and on the installed dependencies. */
 const ALSO = [
+  "packages/narses/bin/node-refusal.js",
   "packages/narses/build/bundle.mjs",
   "packages/narses/build/direct.mjs",
   "package.json",

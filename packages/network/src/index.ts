@@ -1,5 +1,4 @@
 /** `Transport` and `ClientTransport` of @narses/core over libp2p, and the same in memory for tests. */
-import "./libp2p/polyfill.ts";
 
 export type { KnownPlaces } from "./connections/moved-addresses.ts";
 export { createTransport } from "./replica/transport.ts";

@@ -18,7 +18,7 @@ import { EtcdError } from "./service.ts";
 /** The time in which a new connection must send its first bytes or its settings, and a request its headers. */
 export const GREETING_MS = 60_000;
 const STREAMS_PER_CONNECTION_MAX = 16_384;
-/** A connection may cancel all its calls at once, and then this many a second. More close it. Node 20 allows fewer. */
+/** A connection may cancel all its calls at once, and then this many a second. More close it. */
 const CANCELS_PER_SECOND_MAX = 1_000;
 /** A connection with this many bytes of unread answers gets no more large ones. */
 const UNREAD_BYTES_MAX = 256 * 2 ** 20;

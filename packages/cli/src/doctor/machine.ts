@@ -6,22 +6,12 @@ import { freeBytesOf, openFilesLimit, shareOpenFiles } from "@narses/host";
 import { count } from "../table.ts";
 import { attempt, finding, type Finding } from "./finding.ts";
 
-const NODE_REQUIRED = 26;
 const SYNCS = 21;
 /** An operation waits for three syncs in a row, so a slower disk dominates its latency. */
 const SYNC_SLOW_MS = 20;
 /** The syncs stop after this long, so that a very slow disk is reported soon. */
 const SYNCS_MS = 3_000;
 const SPACE_LOW_BYTES = 2 * 2 ** 30;
-
-export function checkNode(version: string): Finding {
-  const [major = 0, minor = 0] = version.split(".").map(Number);
-  if (major >= NODE_REQUIRED) return finding("node", "ok", version);
-  // Scripts rely on the exit status of `doctor`, so a version that an earlier release supported is no failure.
-  const wasSupported = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22;
-  const text = `${version} is not supported; install Node ${NODE_REQUIRED} or later`;
-  return finding("node", wasSupported ? "warning" : "failure", text);
-}
 
 async function checkDatabase(): Promise<Finding> {
   try {
@@ -97,7 +87,7 @@ export async function checkMachine(dataDirectory: string, reserveBytes: number):
   let directory = resolve(dataDirectory);
   while (!existsSync(directory)) directory = dirname(directory);
   return [
-    checkNode(process.versions.node),
+    finding("node", "ok", process.versions.node), // No command starts on an older Node.
     await checkDatabase(),
     checkSignatures(),
     checkOpenFiles(),

@@ -1,7 +1,4 @@
-/**
- * The one implementation of deadlines as abort signals. It avoids `AbortSignal.timeout` and `AbortSignal.any`, because
- * Node 20 collects a signal that only a combined signal refers to, and the timeout then never fires.
- */
+/** The one implementation of deadlines as abort signals. Unlike `AbortSignal.timeout`, it takes timers and can end. */
 import { onAbort } from "./abort.ts";
 import { systemTimers, TIMER_MS_MAX, type Timers } from "./timers.ts";
 

@@ -2,7 +2,6 @@
  * Implements `ClientTransport` over libp2p, with one link to each replica, authenticated by the replica's key. It also
  * runs in browsers, where it dials /ws addresses.
  */
-import "../libp2p/polyfill.ts";
 import type { Libp2p } from "@libp2p/interface";
 import {
   checkCluster,

@@ -1,5 +1,4 @@
 /** Turns the cluster file's network keys and addresses into libp2p peer ids and addresses to dial. */
-import "../libp2p/polyfill.ts";
 import { publicKeyFromRaw } from "@libp2p/crypto/keys";
 import type { PeerId } from "@libp2p/interface";
 import { peerIdFromPublicKey } from "@libp2p/peer-id";

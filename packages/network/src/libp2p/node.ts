@@ -1,5 +1,4 @@
 /** A libp2p node set up for a fixed membership: TCP and websockets, noise, yamux, no discovery, no identify. */
-import "./polyfill.ts";
 import { yamux } from "@chainsafe/libp2p-yamux";
 import { noise } from "@chainsafe/libp2p-noise";
 import type { ConnectionGater, Ed25519PrivateKey, Libp2p, Transport } from "@libp2p/interface";

@@ -56,8 +56,6 @@ function getHKDF(ck: Uint8Array, ikm: Uint8Array): [Uint8Array, Uint8Array, Uint
 
 function load(): ICryptoInterface {
   const basic: ICryptoInterface = { ...defaultCrypto, getHKDF };
-  // The binary needs Node-API 10. On an older Node it would crash the process instead of throwing.
-  if (Number(process.versions["napi"]) < 10) return basic;
   let sodium: SodiumNative;
   try {
     sodium = createRequire(import.meta.url)("sodium-native") as SodiumNative;

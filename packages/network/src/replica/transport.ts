@@ -1,5 +1,4 @@
 /** `Transport` over libp2p: a link to each other replica, and a listener for theirs and for clients. */
-import "../libp2p/polyfill.ts";
 import type { Libp2p } from "@libp2p/interface";
 import {
   checkCluster,

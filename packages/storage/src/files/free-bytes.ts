@@ -16,7 +16,7 @@ function askStat(directory: string): number | undefined {
   }
 }
 
-/** Blocks are counted in `frsize`, which older versions of Node omit. Under FUSE, `bsize` can be 256 times as much. */
+/** Blocks are counted in `frsize`, which not every runtime reports. Under FUSE, `bsize` can be 256 times as much. */
 function unitOf(directory: string, { frsize, bsize, type }: StatsFs & { frsize?: number }): number | undefined {
   if (frsize !== undefined && frsize > 0) return frsize;
   if (type !== FUSE) return bsize;
