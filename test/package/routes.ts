@@ -6,7 +6,6 @@ import { createApi } from "../../apps/ledger/src/gateway/routes.ts";
 import { OP } from "../../apps/zookeeper/src/protocol/requests.ts";
 import { createApp } from "../../packages/gateway/src/http/app.ts";
 import { PAGES } from "../../packages/host/src/admin/routes.ts";
-import type { Lists } from "./breaks.ts";
 import { gatewayPages } from "../../packages/gateway/src/listen/pages.ts";
 
 /** No handler runs, so the servers need nothing behind them. */
@@ -15,7 +14,7 @@ const UNUSED = {} as never;
 const listed = ({ routes }: { routes: readonly { method: string; path: string }[] }): string[] =>
   routes.filter(({ method }) => method !== "ALL").map(({ method, path }) => `${method} ${path}`);
 
-export function routes(): Lists {
+export function routes(): Readonly<Record<string, readonly string[]>> {
   const byServer = {
     admin: PAGES,
     "every gateway": [...gatewayPages(UNUSED).keys()],
