@@ -5,6 +5,7 @@
 import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { VERSION } from "@narses/core";
 import { connect, loadCluster, loadKeyFile } from "narses";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { root as TODAY } from "../docs/pages.ts";
@@ -125,7 +126,7 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
     const primary = (tree: string): Promise<number> =>
       eventually(async () => {
         const rows = (await bank.run(tree, "status --dir acme"))["replicas"] as readonly Row[];
-        expect(rows.map(({ release }) => release !== "0.7.0")).toEqual(PARTIES.map((_, id) => upgraded.has(id)));
+        expect(rows).toMatchObject(PARTIES.map((_, id) => ({ release: upgraded.has(id) ? VERSION : "0.7.0" })));
         expect(new Set(rows.map((row) => row.primary)).size).toBe(1);
         return rows[0]?.primary ?? -1;
       });
