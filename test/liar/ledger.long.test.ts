@@ -5,7 +5,7 @@ import { createLedger } from "@narses/ledger";
 import { codecOf, createKeyFile, toHex, type Application } from "narses";
 import type { Digest } from "narses";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { proveBlock, provenOutcome, proveResults, toBase64, toBytes } from "../../apps/ledger/explorer/proofs.ts";
+import { proveBlock, provenOutcome, proveResults } from "../../apps/ledger/explorer/proofs.ts";
 import { openConnection } from "../../apps/ledger/src/cli/connection.ts";
 import { runCommandLine } from "../../apps/ledger/src/cli/program.ts";
 import { blocksBackwards } from "../../apps/ledger/src/postings/chain.ts";
@@ -101,14 +101,14 @@ test("a statement shows a payment once, although the primary has ordered its bun
 test("the explorer refuses a gateway's forged block and forged outcome", async () => {
   const { file, first } = site.client.epochs;
   const { block, receipt } = (await get(`${scene.url}/api/v1/blocks/3`)) as { block: string; receipt: string };
-  const forgedBlock = site.forger.block(toBytes(block));
-  const forgedReceipt = toBase64(site.forger.receipt(toBytes(receipt), first));
+  const forgedBlock = site.forger.block(Uint8Array.fromBase64(block));
+  const forgedReceipt = site.forger.receipt(Uint8Array.fromBase64(receipt), first).toBase64();
   const isShown = (bytes: Uint8Array, seq: number, proof?: string) =>
     proveResults(proveBlock(bytes, file, undefined), file, { seq, receipt: proof }).value !== undefined;
-  expect([3, 2].map((seq) => isShown(toBytes(block), seq, receipt))).toEqual([true, false]);
+  expect([3, 2].map((seq) => isShown(Uint8Array.fromBase64(block), seq, receipt))).toEqual([true, false]);
   expect([receipt, forgedReceipt, undefined].filter((proof) => isShown(forgedBlock, 3, proof))).toEqual([]);
 
-  const bundle = codecOf(file).decodeBlock(toBytes(block)).batch?.bundles[0]?.bytes ?? new Uint8Array();
+  const bundle = codecOf(file).decodeBlock(Uint8Array.fromBase64(block)).batch?.bundles[0]?.bytes ?? new Uint8Array();
   expect(provenOutcome({ status: "refused", receipt }, file, payment(TRUE), bundle)).toMatchObject({ status: "ok" });
   for (const proof of [{ receipt: forgedReceipt }, {}])
     expect(() => provenOutcome({ status: "ok", ...proof }, file, payment(TRUE), bundle)).toThrow(/does not verify/);

@@ -6,7 +6,7 @@ import type { ClusterView, EvidenceView } from "../src/gateway/api.ts";
 import { get } from "./gateway.ts";
 import { convicted, demo, view } from "./live.ts";
 import { Card, count, Mark, useLoaded } from "./parts.tsx";
-import { proveEvidence, toBytes } from "./proofs.ts";
+import { proveEvidence } from "./proofs.ts";
 import { pairIn, SignedPair } from "./signed-pair.tsx";
 import { trusted } from "./trust.ts";
 import { listed } from "./words.ts";
@@ -45,10 +45,10 @@ function Evidence({ latest, earlier }: Case): JSX.Element {
   const proof = useLoaded(async () => {
     const { evidence } = await get<{ readonly evidence: string }>(`evidence/${encodeURIComponent(name)}`);
     if (trusted.value === undefined) return "no cluster is trusted yet";
-    const verified = proveEvidence(toBytes(evidence), trusted.value.cluster);
+    const verified = proveEvidence(Uint8Array.fromBase64(evidence), trusted.value.cluster);
     if (typeof verified === "string") return verified;
     convict(verified);
-    return { ...verified, pair: pairIn(toBytes(evidence), trusted.value.cluster) };
+    return { ...verified, pair: pairIn(Uint8Array.fromBase64(evidence), trusted.value.cluster) };
   }, [name]);
   useEffect(() => {
     if (proof.state !== "loading") setShown(latest);

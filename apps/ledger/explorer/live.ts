@@ -6,7 +6,7 @@ import { computed, signal, type ReadonlySignal, type Signal } from "@preact/sign
 import type { Arrow, BlockSummary, ClusterView, DemoView } from "../src/gateway/api.ts";
 import type { Digest } from "narses/client";
 import { events, get, Refused } from "./gateway.ts";
-import { epochsOf, proveBlock, proveResults, toBytes, type Proof, type ProvenBlock } from "./proofs.ts";
+import { epochsOf, proveBlock, proveResults, type Proof, type ProvenBlock } from "./proofs.ts";
 import { rateOf, type Point } from "./series.ts";
 import { impostor, judgeCluster, rememberDemo, trusted } from "./trust.ts";
 
@@ -193,7 +193,10 @@ export function provenBlock(seq: number): Promise<Proof<ProvenBlock>> {
   if (cluster === undefined) return Promise.reject(new TypeError("no cluster is trusted yet"));
   const proof = get<{ readonly block: string; readonly receipt?: string }>(`blocks/${seq}`).then(({ block, receipt }) =>
     inTurn(() => {
-      const judged = proveResults(proveBlock(toBytes(block), cluster, hashes.get(seq - 1)), cluster, { seq, receipt });
+      const judged = proveResults(proveBlock(Uint8Array.fromBase64(block), cluster, hashes.get(seq - 1)), cluster, {
+        seq,
+        receipt,
+      });
       if (judged.value !== undefined) hashes.set(seq, judged.value.hash);
       else proven.delete(seq); // The replicas may be able to sign a receipt next time.
       return judged;

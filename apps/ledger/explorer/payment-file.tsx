@@ -13,7 +13,6 @@ import { Offer } from "./file-offer.tsx";
 import { FileRows } from "./file-rows.tsx";
 import { get, post, Refused } from "./gateway.ts";
 import { Card, Problem } from "./parts.tsx";
-import { toBase64 } from "./proofs.ts";
 import { save } from "./save.ts";
 
 type Step =
@@ -116,7 +115,7 @@ export function PaymentFile(): JSX.Element {
     if (file === undefined || step?.is === "waiting") return;
     if (more.length > 0) return stop("Drop one file at a time. None of these was sent.");
     if (file.size > DROPPED_BYTES_MAX) return stop(TOO_LARGE);
-    await send({ name: file.name, content: toBase64(new Uint8Array(await file.arrayBuffer())), standIns: "offer" });
+    await send({ name: file.name, content: new Uint8Array(await file.arrayBuffer()).toBase64(), standIns: "offer" });
   };
   const paySample = async (): Promise<void> => take([new File([await sample()], SAMPLE_NAME)]);
   const saveSample = async (): Promise<void> => save(SAMPLE_NAME, await sample(), "application/xml");

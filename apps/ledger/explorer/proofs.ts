@@ -33,11 +33,6 @@ export interface Proof<T> {
 
 type Step = readonly [text: string, checks: readonly FailedCheck[]];
 
-export const toBytes = (base64: string): Uint8Array =>
-  Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
-export const toBase64 = (bytes: Uint8Array): string =>
-  btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
-
 let known: { readonly cluster: ClusterConfig; readonly epochs: Epochs } | undefined;
 /** Returns the epochs of the cluster. Signed data is verified with the keys and quorums of its own epoch. */
 export function epochsOf(cluster: ClusterConfig): Epochs {
@@ -91,7 +86,7 @@ export function proveReceipt(
   cluster: ClusterConfig,
   asked?: unknown,
 ): Proof<VerifiedReceipt> {
-  const bytes = typeof receipt === "string" ? toBytes(receipt) : receipt;
+  const bytes = typeof receipt === "string" ? Uint8Array.fromBase64(receipt) : receipt;
   const { weak } = epochsOf(cluster).in(bytes).quorums;
   const steps: readonly Step[] = [
     ["The bytes are a receipt of this cluster", ["encoding"]],
@@ -133,7 +128,7 @@ export function provenOutcome(
 ): Outcome {
   if (outcome.status !== "ok" && outcome.status !== "refused")
     return { status: "unknown", code: outcome.code, message: outcome.message };
-  const bytes = toBytes(outcome.receipt ?? "");
+  const bytes = Uint8Array.fromBase64(outcome.receipt ?? "");
   const { value } = proveReceipt(bytes, cluster, operation);
   if (value?.kind !== "apply" || !bytesEqual(bundleIn(bytes, cluster), bundle))
     throw new TypeError("the gateway's answer does not verify, so the outcome is unknown; try again");

@@ -6,7 +6,7 @@ import type { LedgerOperation } from "../src/state-machine/operations.ts";
 import type { ClusterView, Outcome } from "../src/gateway/api.ts";
 import { get, post, Refused } from "./gateway.ts";
 import { demo } from "./live.ts";
-import { epochsOf, provenOutcome, toBase64 } from "./proofs.ts";
+import { epochsOf, provenOutcome } from "./proofs.ts";
 import { trusted } from "./trust.ts";
 
 /** A demo's key is worthless in the next run, and must never replace the key of a real ledger at the same address. */
@@ -98,7 +98,7 @@ async function submitNow(operation: LedgerOperation, signer: SigningKey, cluster
     });
     try {
       const { outcomes } = await post<{ readonly outcomes: readonly Outcome[] }>("operations", {
-        bundle: toBase64(bundle.bytes),
+        bundle: bundle.bytes.toBase64(),
       });
       const [outcome] = outcomes;
       if (outcome !== undefined && !(AGAIN.has(outcome.status) && tried < TRIES))

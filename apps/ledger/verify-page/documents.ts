@@ -36,11 +36,6 @@ export type Dropped =
     }
   | { readonly kind: "unknown"; readonly file: string; readonly problem: string };
 
-function fromBase64(text: string): Uint8Array {
-  const binary = atob(text);
-  return Uint8Array.from(binary, (character) => character.charCodeAt(0));
-}
-
 function readPayments(value: unknown): ReceiptLine["payments"] {
   if (value === undefined) return undefined;
   if (
@@ -66,7 +61,7 @@ function readLine(file: string, line: number, text: string): ReceiptLine {
     file,
     line,
     about: type === "narses-receipt" ? "operation" : "state",
-    bytes: fromBase64(receipt),
+    bytes: Uint8Array.fromBase64(receipt),
     payments: readPayments(payments),
   };
 }

@@ -43,8 +43,7 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
   let mirror: Awaited<ReturnType<typeof startMirror>> | undefined;
   let problem: string | undefined;
   let ownKey: string | undefined;
-  let onTried = (): void => undefined;
-  const tried = new Promise<void>((resolve) => (onTried = resolve));
+  const { promise: tried, resolve: onTried } = Promise.withResolvers<void>();
 
   async function runOnce(): Promise<Error | undefined> {
     const client = await connect(signal);

@@ -4,7 +4,6 @@ import { expect, test } from "vitest";
 import { chainOf, linkOf, own } from "../../execution/test/support/links.ts";
 import { clusterOf, keyOf } from "../../execution/test/support/members.ts";
 import { Epochs, membershipOf } from "../src/epochs/epochs.ts";
-import { toBase64 } from "../src/support/text-bytes.ts";
 
 const founded = { ...clusterOf(4), name: "remembered" };
 const known = await chainOf(founded, 3);
@@ -20,7 +19,7 @@ function giveKeysToThieves({ replicas }: ClusterConfig): void {
 test("a file is refused if a link in it is replaced after the file has passed", async () => {
   const file = copy();
   expect(new Epochs(file).count).toBe(4);
-  file.links[1] = toBase64(await forgedAfter(1));
+  file.links[1] = (await forgedAfter(1)).toBase64();
   expect(() => new Epochs(file)).toThrow("links[1]");
 });
 

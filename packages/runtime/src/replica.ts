@@ -55,10 +55,7 @@ function assembleReplica(parts: ReplicaParts, stored: Stored, onFatal: (error: u
 }
 
 function createReplica(parts: ReplicaParts, stored: Stored): RunningCore & { start(): Promise<void> } {
-  let end: (error: Error | undefined) => void = () => undefined;
-  const ended = new Promise<Error | undefined>((resolve) => {
-    end = resolve;
-  });
+  const { promise: ended, resolve: end } = Promise.withResolvers<Error | undefined>();
   const wired = assembleReplica(parts, stored, (error) =>
     end(error instanceof Error ? error : new Error(String(error))),
   );

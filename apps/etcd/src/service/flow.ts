@@ -28,10 +28,6 @@ export class Flow<T> {
 
   send(message: T): void {
     if (this.#outlet.send(message) || this.#drained !== undefined) return;
-    let resolve = (): void => undefined;
-    const promise = new Promise<void>((done) => {
-      resolve = done;
-    });
-    this.#drained = { promise, resolve };
+    this.#drained = Promise.withResolvers<void>();
   }
 }

@@ -11,7 +11,6 @@ import { HttpError, type GatewayGuard, type GatewayRoutes } from "narses/cli";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
 import type { Listed } from "./api.ts";
-import { toBase64 } from "./base64.ts";
 import { LINES_MAX } from "./history.ts";
 import {
   ACCOUNT,
@@ -353,6 +352,6 @@ function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): vo
   });
   app.openapi(ROUTES.evidence, async (context) => {
     read(context);
-    return context.json({ evidence: toBase64(await source.evidence(context.req.valid("param").name)) }, 200);
+    return context.json({ evidence: (await source.evidence(context.req.valid("param").name)).toBase64() }, 200);
   });
 }

@@ -4,7 +4,6 @@ import { forwardBundle, HttpError, receiptText, requireQuorum, type Connection }
 import { originOf } from "narses/protocol";
 import { LedgerClient } from "../client/ledger-client.ts";
 import type { ClusterView, Outcome } from "./api.ts";
-import { toBase64 } from "./base64.ts";
 import { Feed, type EventProducer } from "./feed.ts";
 import { Follower } from "./follower.ts";
 import type { History } from "./history.ts";
@@ -131,7 +130,7 @@ export class Source {
       const { bytes } = await fetchAgreedBlock(this.#connection, seq, (replica, problem) =>
         this.#note(`warning: replica ${replica} sent an invalid block: ${problem}`),
       );
-      const block = toBase64(bytes);
+      const block = bytes.toBase64();
       if ((this.#epochs.at(seq).codec.decodeBlock(bytes).batch?.bundles.length ?? 0) === 0) return { seq, block };
       const receipt = await this.#client.receipt({ seq, operation: 0 }).catch(() => undefined);
       return { seq, block, ...(receipt !== undefined && { receipt: receiptText(receipt, this.cluster) }) };

@@ -232,14 +232,11 @@ export async function hostCluster(
     genesis: (admin: string) => genesisFor(genesis, [admin, ...keys]),
   });
   const logger = createPinoLogger({}, openLogDestination(log));
-  let fail: (error: Error) => void = () => undefined;
-  const broken = new Promise<never>((_, reject) => {
-    fail = reject;
-  });
+  const { promise: broken, reject: fail } = Promise.withResolvers<never>();
   broken.catch((error: unknown) => void reportToParent({ type: "failed", failure: failureOf(error) }));
   const start = (home: string, id: number): Promise<RunningReplica> =>
     startReplica({ home, app: monitor.watch(app, () => cluster.first === id), logger });
-  const cluster = new Cluster(made, start, (error) => fail(error));
+  const cluster = new Cluster(made, start, fail);
   await cluster.each((id) => cluster.start(id));
   const clients = clientsOf(made, app);
   // The application may give the admin no party, but a replica's key can always read.

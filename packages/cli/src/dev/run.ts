@@ -63,8 +63,8 @@ export async function runDev(
     signal.aborted ? resolve() : signal.addEventListener("abort", () => resolve(), { once: true }),
   );
   const screen = new Screen(context);
-  let open: (session: DevSession) => void = () => undefined;
-  const server = await serve(new Promise<DevSession>((resolve) => (open = resolve)), {
+  const { promise: opened, resolve: open } = Promise.withResolvers<DevSession>();
+  const server = await serve(opened, {
     port,
     allowedOrigins: allowOrigin,
     note: (text) => screen.report("problem", text),

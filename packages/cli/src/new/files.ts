@@ -62,8 +62,8 @@ test("the replicas agree under faults", async () => {
 export const TSCONFIG = `{
   "compilerOptions": {
     "strict": true,
-    "target": "es2022",
-    "lib": ["es2023"],
+    "target": "esnext",
+    "lib": ["esnext"],
     "module": "nodenext",
     "types": ["node"],
     "allowImportingTsExtensions": true,

@@ -4,7 +4,6 @@ import { hasher, verifyStateProof } from "@narses/crypto";
 import { decodeNextEpoch, type EpochStart, type NextEpoch } from "@narses/membership";
 import { blockHash, epochKey, restrictedEpochKey } from "@narses/wire";
 import type { Membership } from "../cluster/membership.ts";
-import { fromBase64 } from "../support/text-bytes.ts";
 import { describe, invalid } from "../verify/invalid.ts";
 import { checkCheckpointSigners, provenValue } from "../verify/checkpoint-signers.ts";
 
@@ -13,7 +12,7 @@ const SUBJECT = "the link to the next epoch";
 /** @throws NarsesError RECEIPT_INVALID if the text is not base64. */
 export function bytesOfLink(text: string): Uint8Array {
   try {
-    return fromBase64(text);
+    return Uint8Array.fromBase64(text);
   } catch {
     throw invalid(SUBJECT, "encoding", "it is not base64");
   }

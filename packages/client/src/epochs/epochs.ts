@@ -5,7 +5,6 @@
 import { InvariantViolation, NarsesError, typoHint, type ClusterConfig, type Digest } from "@narses/core";
 import type { EpochStart } from "@narses/membership";
 import { createMembership, type Membership } from "../cluster/membership.ts";
-import { fromBase64, toBase64 } from "../support/text-bytes.ts";
 import { configOf, provenFirst, provenLink, rememberedFile, startOf, type ProvenEpoch } from "./proven-epochs.ts";
 
 /**
@@ -147,7 +146,7 @@ export class Epochs {
     for (let index = Math.max(0, epoch - this.first.cluster.epoch); bytes < enoughBytes; index++) {
       const text = this.#links[index];
       if (text === undefined) break;
-      const link = fromBase64(text);
+      const link = Uint8Array.fromBase64(text);
       links.push(link);
       bytes += link.length;
     }
@@ -163,7 +162,7 @@ export class Epochs {
     // Other chains that were built from the same file share these lists.
     this.#links = this.#links.slice();
     this.#proven = this.#proven.slice();
-    this.#append(toBase64(link));
+    this.#append(link.toBase64());
     return this.current;
   }
 
@@ -200,7 +199,7 @@ export class Epochs {
       this.add(link);
       return;
     }
-    const { start } = provenLink(before, toBase64(link)).next;
+    const { start } = provenLink(before, link.toBase64()).next;
     if (start.root === end.root) return;
     const ends = `block ${end.seq} (${end.root}) and block ${start.seq} (${start.root})`;
     const message = `the keys of epoch ${epoch} have signed two ends of it, ${ends}, so one of the links is forged`;

@@ -8,7 +8,6 @@
 import type { ClusterConfig, Digest, Epoch } from "@narses/core";
 import type { EpochStart } from "@narses/membership";
 import { createMembership, type Membership } from "../cluster/membership.ts";
-import { toBase64 } from "../support/text-bytes.ts";
 import { bytesOfLink, checkLink } from "./check-link.ts";
 
 /** A process remembers this many characters of links and configurations, apart from those of its last cluster. */
@@ -157,7 +156,7 @@ export function provenLink(before: ProvenEpoch, text: string): ProvenLink {
   if (noted !== undefined) return remember(before, { text, next: noted });
   const bytes = bytesOfLink(text);
   // `atob` also takes blanks and missing padding, which `loadCluster` would refuse in a file.
-  const exact = toBase64(bytes);
+  const exact = bytes.toBase64();
   return exact === text ? remember(before, { text, next: verify(before, bytes) }) : provenLink(before, exact);
 }
 

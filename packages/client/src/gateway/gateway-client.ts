@@ -34,7 +34,6 @@ import { systemTimers } from "../support/timers.ts";
 import { verifyInEpochs, type VerifiedReceipt } from "../verify/receipt.ts";
 import { acceptReceipt } from "../verify/verifier.ts";
 import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
-import { fromBase64, toBase64 } from "../support/text-bytes.ts";
 import { isTimeout, isTransient } from "./attempt.ts";
 import { followEvents } from "./events.ts";
 import { Gateways } from "./gateways.ts";
@@ -184,7 +183,7 @@ class HttpClient implements GatewayClient {
 
   async #fetchReceipt(name: string, seq: number, signal: AbortSignal): Promise<ReturnType<typeof acceptReceipt>> {
     const { value } = await requestAnywhere(this.#options.gateways, `/receipts/${name}`, { signal, field: "receipt" });
-    const bytes = fromBase64((value as { receipt: string }).receipt);
+    const bytes = Uint8Array.fromBase64((value as { receipt: string }).receipt);
     if (this.epochs.isAhead(bytes)) await this.#fetchLinks(signal);
     return acceptReceipt(this.epochs, bytes, { seq });
   }
@@ -248,7 +247,7 @@ class HttpClient implements GatewayClient {
         const { outcomes } = await this.#forward(bundle, call, signal);
         const [{ code, message, receipt } = {}] = outcomes;
         if (receipt !== undefined) {
-          const submitted = await this.#settle(bundle, fromBase64(receipt), signal);
+          const submitted = await this.#settle(bundle, Uint8Array.fromBase64(receipt), signal);
           if (submitted !== undefined) return submitted;
           const expired = expiryOf(this.epochs.current.cluster, call.operation, systemTimers.now() - call.startedMs);
           if (expired !== undefined) throw expired;
@@ -277,7 +276,7 @@ class HttpClient implements GatewayClient {
     for (;;) {
       const { epoch } = this.epochs.current.cluster;
       try {
-        const sending = { body: { bundle: toBase64(bundle.bytes), epoch }, signal, patienceMs, field: "outcomes" };
+        const sending = { body: { bundle: bundle.bytes.toBase64(), epoch }, signal, patienceMs, field: "outcomes" };
         return (await request(this.#options.gateways, "/forward", sending)).value as Forwarded;
       } catch (error) {
         if (!(error instanceof NarsesError) || error.data["code"] !== "EPOCH_STALE") throw error;

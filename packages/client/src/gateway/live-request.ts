@@ -4,7 +4,6 @@ import { hasher } from "@narses/crypto";
 import { DOMAIN, encodePayload } from "@narses/wire";
 import type { AskedQuestion } from "../live/live-answers.ts";
 import { withSignature, type AnySigningKey } from "../support/signing.ts";
-import { toBase64 } from "../support/text-bytes.ts";
 
 /** What a caller signs. The questions are encoded, and in base64. */
 interface Signed {
@@ -34,7 +33,7 @@ export async function signedQuestions(
   asked: readonly AskedQuestion[],
   signal: AbortSignal,
 ): Promise<LiveBody> {
-  const [time, questions] = [Date.now(), asked.map(({ payload }) => toBase64(payload))];
+  const [time, questions] = [Date.now(), asked.map(({ payload }) => payload.toBase64())];
   const input = liveSigningInput({ clusterId, time, questions });
   const signature = toHex(await withSignature(key, (own) => own.sign(input), { signal }));
   return { questions, signed: { clusterId, time, publicKey: toHex(key.publicKey), signature } };

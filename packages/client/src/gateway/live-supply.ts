@@ -4,7 +4,6 @@ import type { AskedQuestion, Asking, Supply } from "../live/live-answers.ts";
 import type { LiveUpdate } from "../live/live-api.ts";
 import { onAbort } from "../support/abort.ts";
 import { deadline } from "../support/deadline.ts";
-import { fromBase64 } from "../support/text-bytes.ts";
 import { systemTimers, TIMER_MS_MAX } from "../support/timers.ts";
 import { SILENCE_MS } from "./attempt.ts";
 import type { Gateways } from "./gateways.ts";
@@ -29,7 +28,11 @@ function updateIn(data: string): LiveUpdate {
     answers: { index: number; encoded: string }[];
   };
   if (!Number.isSafeInteger(seq)) throw new NarsesError("FRAME_INVALID", "the gateway sent answers without a block");
-  return { seq, version, answers: answers.map(({ index, encoded }) => ({ index, bytes: fromBase64(encoded) })) };
+  return {
+    seq,
+    version,
+    answers: answers.map(({ index, encoded }) => ({ index, bytes: Uint8Array.fromBase64(encoded) })),
+  };
 }
 
 function explained(error: unknown): unknown {

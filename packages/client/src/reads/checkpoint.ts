@@ -53,10 +53,8 @@ interface Status {
 /** Asks all connected replicas, and returns their reports with the highest block first. */
 async function reportsOf(request: CheckpointRequest): Promise<readonly Report[]> {
   const { membership, timeoutMs, signal, timers = systemTimers } = request;
-  let end = (): void => undefined;
-  const ended = new Promise<void>((resolve) => {
-    end = resolve;
-  });
+  const { promise: ended, resolve } = Promise.withResolvers<void>();
+  const end = (): void => resolve();
   const reports: Report[] = [];
   let timer: unknown;
   const ask = async (replica: number): Promise<void> => {

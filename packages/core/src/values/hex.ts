@@ -1,12 +1,8 @@
 /** Portable helpers that convert between bytes and lower-case hex, and compare byte arrays. */
 
-/** Hashes, signatures and names are no longer than this. A longer input is encoded in parts. */
-const PART_BYTES = 64;
-const CODES: Uint8Array = Uint8Array.from("0123456789abcdef", (digit) => digit.charCodeAt(0));
-/** A reusable list of character codes for each length of a part. */
-const UNITS: readonly number[][] = Array.from({ length: PART_BYTES + 1 }, (_, length) =>
-  new Array<number>(2 * length).fill(0),
-);
+/** A rules file may replace the method of the prototype, which must not change what Narses writes. */
+// oxlint-disable-next-line typescript/unbound-method
+const builtInToHex = Uint8Array.prototype.toHex;
 
 /**
  * Encodes bytes as lower-case hex digits.
@@ -15,21 +11,18 @@ const UNITS: readonly number[][] = Array.from({ length: PART_BYTES + 1 }, (_, le
  * toHex(Uint8Array.of(0, 255)); // "00ff"
  */
 export function toHex(bytes: Uint8Array): string {
-  let text = "";
-  for (let from = 0; from < bytes.length; from += PART_BYTES)
-    text += partHex(bytes, from, Math.min(PART_BYTES, bytes.length - from));
-  return text;
+  return bytes instanceof Uint8Array && bytes.length > 0 ? builtInToHex.call(bytes) : listToHex(bytes);
 }
 
-/** Builds the string in one call. Appending each byte would build a rope, which takes far more memory. */
-function partHex(bytes: Uint8Array, from: number, length: number): string {
-  const units = UNITS[length] ?? [];
-  for (let i = 0; i < length; i++) {
-    const byte = bytes[from + i] ?? 0;
-    units[2 * i] = CODES[byte >>> 4] ?? 0;
-    units[2 * i + 1] = CODES[byte & 15] ?? 0;
+/** Rules may pass any list that a client has sent. Blocks hold their results, so even an odd one must not change. */
+function listToHex(list: ArrayLike<number>): string {
+  const digitOf = (value: number): string => (value < 16 ? value.toString(16) : "\0");
+  let text = "";
+  for (let i = 0; i < list.length; i++) {
+    const byte = list[i] ?? 0;
+    text += digitOf(byte >>> 4) + digitOf(byte & 15);
   }
-  return String.fromCharCode.apply(undefined, units);
+  return text;
 }
 
 /** The value of each hex digit by character code, and 255 for every other character. */

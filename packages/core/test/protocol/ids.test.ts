@@ -44,3 +44,8 @@ describe("identifiers", () => {
     }
   });
 });
+
+test("toHex keeps its results for the other lists that rules may pass", () => {
+  const lists = [[1, 255], [256, -1, null], "1a", Int16Array.of(10), {}];
+  expect(lists.map((list) => toHex(list as never))).toEqual(["01ff", "\u00000\u0000f00", "0100", "0a", ""]);
+});

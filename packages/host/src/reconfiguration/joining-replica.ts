@@ -21,7 +21,7 @@ import { Learner } from "./learner.ts";
 import { createReadiness } from "./readiness.ts";
 import { openRepairedStores } from "../repair/open-stores.ts";
 import type { ReplicaOptions } from "../start/replica-options.ts";
-import { ResourceStack } from "../start/resource-stack.ts";
+import { closeAll } from "../start/close-all.ts";
 import type { Surroundings } from "../start/surroundings.ts";
 
 /**
@@ -39,14 +39,15 @@ export async function untilAdmitted(
   const { self, networkSeed, listen, tunnels } = home;
   const { cluster, clusterId } = epochs.current;
   const app = options.app as StateMachine;
-  const resources = new ResourceStack(logger);
+  const resources = new AsyncDisposableStack();
   try {
-    const directory = resources.add(await lockDataDirectory(home.dataDirectory, { clusterId, replica: self }), (held) =>
-      held.release(),
+    const directory = resources.adopt(
+      await lockDataDirectory(home.dataDirectory, { clusterId, replica: self }),
+      (held) => held.release(),
     );
     await around.admin.open();
     // An initialized directory needs no genesis. Its replica has run before, and has only lost the links to its epoch.
-    const { state } = resources.add(
+    const { state } = resources.adopt(
       await openRepairedStores({ ...around, directory, app, mustExist: false, mayBeAhead: directory.initialized }),
       (stores) => stores.close(),
     );
@@ -76,7 +77,7 @@ export async function untilAdmitted(
       learning: () => learner.learning,
       onPreflight,
     });
-    await resources.add(listener, (open) => open.stop()).start(answering(around, ready));
+    await resources.adopt(listener, (open) => open.stop()).start(answering(around, ready));
     around.admin.replica = "joining";
     const key = toHex(home.signingKey.publicKey);
     logger.info(
@@ -90,7 +91,7 @@ export async function untilAdmitted(
     }
     return awaited;
   } finally {
-    await resources.close();
+    await closeAll(resources, logger);
   }
 }
 

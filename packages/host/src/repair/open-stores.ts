@@ -21,7 +21,7 @@ import {
   type AuthenticatedState,
   type DataDirectory,
 } from "@narses/storage";
-import { ResourceStack } from "../start/resource-stack.ts";
+import { closeAll } from "../start/close-all.ts";
 import type { Surroundings } from "../start/surroundings.ts";
 import { damageText, isDamage, NO_PEER } from "./damage-record.ts";
 
@@ -89,7 +89,7 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
   const { directory, epochs, app, logger, openFilesMax, cacheBytes } = options;
   const whenEmpty = { mustExist: options.mustExist && !isRepaired, mayUsePlaceholder: isRepaired };
   const { cluster, clusterId } = epochs.current;
-  const resources = new ResourceStack(logger);
+  const resources = new AsyncDisposableStack();
   let isOpen = false;
   const shared = {
     ...(openFilesMax !== undefined && { openFilesMax }),
@@ -113,10 +113,10 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
       reserveBytes: options.reserveBytes,
     };
     const state = await openAfterCrash(directory.state, () => openStateStore(stateOptions), onTorn);
-    resources.add(state, () => state.close());
+    resources.defer(() => state.close());
     const blockOptions = { ...shared, directory: directory.blocks, codec: codecOf(epochs) };
     const blocks = await openAfterCrash(directory.blocks, () => openBlockStore(blockOptions), onTorn);
-    resources.add(blocks, () => blocks.close());
+    resources.defer(() => blocks.close());
     if (options.mayBeAhead !== true)
       await openHeads({ cluster, clusterId, epochs, app, state, blocks, hasher, logger, ...whenEmpty });
     // A single replica skips no blocks, so its gap is left from an earlier repair.
@@ -124,9 +124,9 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
     if (gap !== undefined && options.damage.status.damage === undefined)
       options.damage.report(new NarsesError("DATA_CORRUPT", `blocks ${gap.first} to ${gap.last} are lost`));
     isOpen = true;
-    return { state, blocks, close: () => resources.close() };
+    return { state, blocks, close: () => closeAll(resources, logger) };
   } catch (error) {
-    await resources.close();
+    await closeAll(resources, logger);
     throw error;
   }
 }

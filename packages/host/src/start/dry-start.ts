@@ -18,7 +18,7 @@ import { readMark, refuseLostData } from "../home/voted-marker.ts";
 import { holderOf } from "../offline/holder.ts";
 import { inspectVoteLog } from "../offline/log-inspection.ts";
 import { callsForRepair } from "../repair/open-stores.ts";
-import { ResourceStack } from "./resource-stack.ts";
+import { closeAll } from "./close-all.ts";
 
 /** Stands in for an application that was not given. It has every version. */
 const ANY_APP: Application = { apply: () => null, oldestVersion: 1, version: Number.MAX_SAFE_INTEGER };
@@ -32,22 +32,22 @@ async function checkStores(
   const { cluster, clusterId } = epochs.current;
   const [statePath, blocksPath] = [join(dataDirectory, "state"), join(dataDirectory, "blocks")];
   const shape = { hasher, bucketBits: cluster.parameters.stateBits };
-  const resources = new ResourceStack(logger);
+  const resources = new AsyncDisposableStack();
   try {
     const stored = existsSync(statePath)
-      ? resources.add(await openStateStore({ ...shape, directory: statePath }), (store) => store.close())
+      ? resources.adopt(await openStateStore({ ...shape, directory: statePath }), (store) => store.close())
       : undefined;
     const state = stored?.fresh === false ? stored : await memoryStateStore(shape);
     const blocks =
       mustExist && existsSync(blocksPath)
-        ? resources.add(await openBlockStore({ directory: blocksPath, codec: codecOf(epochs) }), (store) =>
+        ? resources.adopt(await openBlockStore({ directory: blocksPath, codec: codecOf(epochs) }), (store) =>
             store.close(),
           )
         : memoryBlockStore();
     const isStandIn = app === ANY_APP;
     await openHeads({ cluster, clusterId, epochs, app, isStandIn, state, blocks, hasher, logger, mustExist });
   } finally {
-    await resources.close();
+    await closeAll(resources, logger);
   }
 }
 

@@ -17,12 +17,11 @@ import { setVoteLogAside } from "../home/vote-log-aside.ts";
 import { readMark, refuseLostData, syncMarker, writeMark, type Voter } from "../home/voted-marker.ts";
 import { openRepairedStores } from "../repair/open-stores.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
-import type { ResourceStack } from "./resource-stack.ts";
 import type { Surroundings } from "./surroundings.ts";
 
 interface Opening extends Surroundings {
   /** Receives everything that must be closed. */
-  readonly resources: ResourceStack;
+  readonly resources: AsyncDisposableStack;
   readonly codec: Codec;
   readonly app: StateMachine;
   readonly awaited: number | undefined;
@@ -38,7 +37,7 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
   const { home, epochs, logger, damage, admin, resources, codec, awaited } = around;
   const { self, dataDirectory, markerDirectory } = home;
   const { cluster, clusterId, start } = epochs.current;
-  const directory = resources.add(
+  const directory = resources.adopt(
     await lockDataDirectory(dataDirectory, { clusterId, replica: self }, epochs.count - 1),
     (held) => held.release(),
   );
@@ -69,7 +68,7 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
     logger,
     onDamage: (error) => damage.report(error),
   });
-  resources.add(log, (store) => store.close());
+  resources.defer(() => log.close());
   const mustExist = directory.initialized && !rejoin;
   const sizes = {
     openFilesMax: shareOpenFiles(openFilesLimit()).tables,
@@ -77,20 +76,19 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
     spareBytes: () => (freeBytesOf(directory.state) ?? Infinity) - home.diskReserveBytes,
     reserveBytes: home.diskReserveBytes,
   };
-  const { state, blocks } = resources.add(
+  const { state, blocks } = resources.adopt(
     await openRepairedStores({ ...around, ...sizes, directory, mustExist }),
     (stores) => stores.close(),
   );
   await removeOldVoteLogs(dataDirectory, { epochs, durableSeq: state.durableSeq, logger });
-  const recent = resources.add(
-    openRecentBlocks(dataDirectory, 2 * cluster.parameters.logWindow, logger),
-    async (file) => file.close(),
+  const recent = resources.adopt(openRecentBlocks(dataDirectory, 2 * cluster.parameters.logWindow, logger), (file) =>
+    file.close(),
   );
   // An interruption would leave the traps of the determinism guard in place, so a guarded replica has no time limit.
   const limitMs = (options.guard ?? false) === false ? home.operationTimeoutMs : 0;
-  const supervision = resources.add(
+  const supervision = resources.adopt(
     openSupervision(dataDirectory, { markerDirectory, isNew, limitMs, retry: options.retryOperation === true }),
-    async (files) => files.close(),
+    (files) => files.close(),
   );
   return {
     directory,

@@ -35,7 +35,7 @@ import { openFilesLimit, shareOpenFiles } from "../home/open-files.ts";
 import { storedSizes } from "../telemetry/stored-sizes.ts";
 import { startScrubber } from "../repair/scrubber.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
-import { ResourceStack } from "./resource-stack.ts";
+import { closeAll } from "./close-all.ts";
 import type { Surroundings } from "./surroundings.ts";
 import { openInstanceStores } from "./instance-stores.ts";
 
@@ -64,7 +64,7 @@ export async function startInstance(
   const { self, signingKey, localQueries } = home;
   const { cluster, clusterId } = epochs.current;
   const codec = codecOf(epochs);
-  const resources = new ResourceStack(logger);
+  const resources = new AsyncDisposableStack();
   try {
     const app = guarded(options.app as StateMachine, options.guard);
     let running: RunningCore | undefined = undefined;
@@ -137,18 +137,18 @@ export async function startInstance(
       engine: options.engine ?? engineOf(cluster),
       replicaKeys: replicaKeysOf(cluster),
     });
-    running = resources.add(core, () => core.stop());
+    running = resources.adopt(core, () => core.stop());
     if (failure !== undefined) core.fail(failure);
     const scrubber = startScrubber({ directory, state, blocks, damage, onDamage, logger, status: () => core.status() });
-    resources.add(scrubber, () => scrubber.stop());
+    resources.defer(() => scrubber.stop());
     logger.info(
       { cluster: cluster.name, clusterId, home: options.home, epoch: cluster.epoch, release: VERSION },
       `replica ${self} of ${cluster.replicas.length} runs, ${survives(cluster)}`,
     );
-    admin.replica = resources.add(core, async () => void (admin.replica = "starting"));
-    return { core, scrub: () => scrubber.scrub(), close: () => resources.close() };
+    admin.replica = resources.adopt(core, async () => void (admin.replica = "starting"));
+    return { core, scrub: () => scrubber.scrub(), close: () => closeAll(resources, logger) };
   } catch (error) {
-    await resources.close();
+    await closeAll(resources, logger);
     throw error;
   }
 }

@@ -177,8 +177,7 @@ export class Readers {
       wake,
     });
     const leaving = new AbortController();
-    let reject: (error: unknown) => void;
-    const failure = new Promise<never>((_, given) => (reject = given));
+    const { promise: failure, reject } = Promise.withResolvers<never>();
     const fail = (error: unknown): void => {
       if (!this.#readers.delete(reader)) return;
       leaving.abort(error);

@@ -65,7 +65,7 @@ export class EpochManager<Instance extends ReplicaInstance> {
   readonly #host: EpochHost<Instance>;
   readonly #timers: Pick<Timers, "set" | "clear">;
   readonly #stopping = new AbortController();
-  #end: (error: Error | undefined) => void = () => undefined;
+  readonly #end = Promise.withResolvers<Error | undefined>();
   #instance: Instance | undefined;
   #watch: NextEpochWatch | undefined;
 
@@ -75,9 +75,7 @@ export class EpochManager<Instance extends ReplicaInstance> {
       set: (ms, callback) => host.scheduler.after(ms, callback),
       clear: (timer) => (timer as Timer | undefined)?.stop(),
     };
-    this.ended = new Promise((resolve) => {
-      this.#end = resolve;
-    });
+    this.ended = this.#end.promise;
   }
 
   /** The latest instance, also when it has ended. */
@@ -93,7 +91,7 @@ export class EpochManager<Instance extends ReplicaInstance> {
         await this.#host.join((signal) => this.#untilNextEpoch(signal), this.#stopping.signal);
       }
       const first = await this.#open();
-      void this.#runEpochs(first).then(this.#end, (error: unknown) => this.#end(asError(error)));
+      void this.#runEpochs(first).then(this.#end.resolve, (error: unknown) => this.#end.resolve(asError(error)));
     } catch (error) {
       this.#stopping.abort();
       throw error;

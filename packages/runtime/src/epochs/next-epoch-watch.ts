@@ -17,8 +17,7 @@ export class NextEpochWatch {
   readonly later: Promise<void>;
   readonly #options: NextEpochWatchOptions;
   readonly #stopped = new AbortController();
-  #resolve: () => void = () => undefined;
-  #reject: (error: unknown) => void = () => undefined;
+  readonly #later = Promise.withResolvers<void>();
   /** True while a round of polling the other replicas is scheduled or running. */
   #busy = false;
   /** A hint came after the current round began, so answers of that round may be too old to refute it. */
@@ -28,10 +27,7 @@ export class NextEpochWatch {
   constructor(options: NextEpochWatchOptions) {
     this.#options = options;
     this.epoch = options.epochs.current.cluster.epoch;
-    this.later = new Promise((resolve, reject) => {
-      this.#resolve = resolve;
-      this.#reject = reject;
-    });
+    this.later = this.#later.promise;
     // `later` may reject while the instance is still opening, before anybody awaits it.
     this.later.catch(() => undefined);
   }
@@ -46,9 +42,9 @@ export class NextEpochWatch {
     if (this.signal.aborted) return;
     try {
       this.#options.epochs.follow([link], this.epoch);
-      this.#resolve();
+      this.#later.resolve();
     } catch (error) {
-      this.#reject(error);
+      this.#later.reject(error);
     }
   }
 
@@ -68,7 +64,7 @@ export class NextEpochWatch {
     if (this.signal.aborted) return;
     this.#busy = true;
     this.#timer = this.#options.timers.set(ms, () => {
-      this.#ask().catch(this.#reject);
+      this.#ask().catch(this.#later.reject);
     });
   }
 
@@ -77,7 +73,7 @@ export class NextEpochWatch {
     const { epochs, timers, dial } = this.#options;
     if (epochs.current.cluster.epoch > this.epoch) return;
     this.#hinted = false;
-    if (await followByAsking(epochs, dial(), this.signal, { timers })) return this.#resolve();
+    if (await followByAsking(epochs, dial(), this.signal, { timers })) return this.#later.resolve();
     this.#busy = false;
     if (this.#hinted) this.#askAfter(EPOCH_ASK_REST_MS);
   }

@@ -2,14 +2,9 @@
 import type { Cluster } from "./cluster.ts";
 import type { Conflict, Fork, Proposal, Replica, Side } from "./frame.ts";
 
+/** Returns the groups as a list. No group is empty. */
 export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): readonly (readonly [T, ...T[]])[] {
-  const groups = new Map<K, [T, ...T[]]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group === undefined) groups.set(keyOf(item), [item]);
-    else group.push(item);
-  }
-  return [...groups.values()];
+  return [...Map.groupBy(items, keyOf).values()] as [T, ...T[]][];
 }
 
 export interface SentProposal extends Proposal {
