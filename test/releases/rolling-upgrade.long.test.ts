@@ -22,6 +22,7 @@ const timeouts = { connectMs: 120_000, operationMs: 120_000 };
 
 interface Row {
   readonly release: string;
+  readonly view: number;
   readonly primary: number;
 }
 
@@ -115,46 +116,51 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
     payers.add("gateway", throughGateway(installed, key, bank.call.bind(bank), await loadCluster(cluster)));
     await payers.goOn();
 
-    const upgraded = new Set<number>();
-    async function upgrade(id: number): Promise<void> {
+    const trees = PARTIES.map(() => old);
+    async function restart(id: number, tree: string): Promise<void> {
       await replicas[id]?.kill("SIGTERM");
-      replicas[id] = await bank.start(TODAY, `start --home ${PARTIES[id]}`);
-      upgraded.add(id);
+      await payers.goOn();
+      replicas[id] = await bank.start(tree, `start --home ${PARTIES[id]}`);
+      trees[id] = tree;
       await payers.goOn();
     }
-    /** Checks which replicas run 0.7, and returns the primary on which all of them agree. */
-    const primary = (tree: string): Promise<number> =>
+    /** Checks each replica's release, and returns a row once all are in one view. */
+    const status = (tree: string): Promise<Row> =>
       eventually(async () => {
-        const rows = (await bank.run(tree, "status --dir acme"))["replicas"] as readonly Row[];
-        expect(rows).toMatchObject(PARTIES.map((_, id) => ({ release: upgraded.has(id) ? VERSION : "0.7.0" })));
-        expect(new Set(rows.map((row) => row.primary)).size).toBe(1);
-        return rows[0]?.primary ?? -1;
+        const rows = (await bank.run(tree, "status --dir acme"))["replicas"] as readonly [Row, ...Row[]];
+        const { view } = rows[0];
+        expect(rows).toMatchObject(trees.map((own) => ({ view, release: own === old ? "0.7.0" : VERSION })));
+        return rows[0];
       });
-    async function payWithCommand(idempotencyKey: string): Promise<void> {
-      await bank.run(TODAY, `transfer ${PAYER} ${PAYEE} 1.00 EUR --idempotency-key ${idempotencyKey} --dir acme`);
-      payers.paid.push(idempotencyKey);
+    /** Makes every payer and today's command pay under a primary of this release. */
+    async function payUnder(tree: string): Promise<void> {
+      // A busy machine may change the view by itself, so one step does not always lead to the wanted primary.
+      for (let step = 0; step < 2 * PARTIES.length; step++) {
+        const { view, primary } = await status(TODAY);
+        if (trees[primary] !== tree) {
+          await restart(primary, trees[primary] ?? old);
+          continue;
+        }
+        const idempotencyKey = `command-${payers.paid.length}`;
+        await bank.run(TODAY, `transfer ${PAYER} ${PAYEE} 1.00 EUR --idempotency-key ${idempotencyKey} --dir acme`);
+        payers.paid.push(idempotencyKey);
+        await payers.goOn();
+        if ((await status(old)).view === view) return;
+      }
+      expect.fail(`no primary from ${tree} stayed in office`);
     }
 
-    // The next in line goes first, so it leads the mixed cluster once the primary stops.
-    const first = await primary(old);
-    const after = (steps: number): number => (first + steps) % PARTIES.length;
-    await upgrade(after(1));
+    // With the releases in turn, every quorum is mixed, and the next primary is always of the other release.
+    await restart(1, TODAY);
     const newClient = await connect(as("acme"));
     onTestFinished(() => newClient.close());
     payers.add("today", (payment) => newClient.submit(payment));
-    await payWithCommand("under-old-primary");
-    await payers.goOn();
-    expect(await primary(TODAY)).toBe(first);
-
-    await replicas[first]?.kill("SIGTERM");
-    await payers.goOn();
-    await upgrade(first);
-    await payWithCommand("under-new-primary");
-    expect(await primary(TODAY)).toBe(after(1));
-
-    await upgrade(after(2));
-    await upgrade(after(3));
-    await primary(old);
+    await restart(3, TODAY);
+    await payUnder(old);
+    await payUnder(TODAY);
+    await restart(0, TODAY);
+    await restart(2, TODAY);
+    await status(old);
 
     await bank.run(TODAY, "cluster plan plan.json --set sessionsMax=5000 --dir acme");
     for (const party of PARTIES.slice(0, 3))

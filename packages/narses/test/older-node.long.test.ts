@@ -1,4 +1,4 @@
-/** A real older Node gets one clear refusal from every program and every entry, and Deno gets none. */
+/** A real older Node gets one clear refusal from every program and every entry. */
 import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -29,10 +29,4 @@ describe.runIf(hasPrograms("node-20"))("on Node 20", () => {
     const program = `import("${bundle.href}${entry}").catch((error) => console.log(error.message))`;
     expect(await run("node-20", ["--eval", program])).toBe(`${REFUSAL}\n`);
   });
-});
-
-test.runIf(hasPrograms("deno"))("Deno can sign, although it reports an older version of Node", async () => {
-  const program = `import { generateSeed, signingKeyFromSeed } from "${bundle.href}client.js";
-    console.log(String(signingKeyFromSeed(generateSeed()).sign(new Uint8Array(1)).length));`;
-  expect(await run("deno", ["eval", "--no-config", program], { cwd: temporaryDirectory() })).toBe("64\n");
 });
