@@ -376,9 +376,6 @@ importers:
       '@narses/runtime':
         specifier: workspace:*
         version: link:../runtime
-      '@narses/simulator':
-        specifier: workspace:*
-        version: link:../simulator
       '@narses/storage':
         specifier: workspace:*
         version: link:../storage
@@ -398,6 +395,9 @@ importers:
       '@apidevtools/swagger-parser':
         specifier: 13.1.1
         version: 13.1.1(openapi-types@13.1.1)
+      '@narses/simulator':
+        specifier: workspace:*
+        version: link:../simulator
 
   packages/client:
     dependencies:
@@ -638,6 +638,9 @@ importers:
       '@narses/raft':
         specifier: workspace:*
         version: link:../raft
+      '@narses/rules':
+        specifier: workspace:*
+        version: link:../rules
       '@narses/runtime':
         specifier: workspace:*
         version: link:../runtime
@@ -855,6 +858,9 @@ importers:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      get-tsconfig:
+        specifier: 4.14.8
+        version: 4.14.8
     devDependencies:
       '@stdlib/math-base-special-acos':
         specifier: 0.2.4
@@ -1021,12 +1027,6 @@ importers:
       commander:
         specifier: 15.1.0
         version: 15.1.0
-      esbuild:
-        specifier: 0.28.2
-        version: 0.28.2
-      get-tsconfig:
-        specifier: 4.14.8
-        version: 4.14.8
     devDependencies:
       zod:
         specifier: 4.7.3

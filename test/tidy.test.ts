@@ -58,7 +58,6 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "host",
     "client",
     "mirror",
-    "simulator",
     "gateway",
     "rules",
   ],
@@ -110,8 +109,6 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "coordination/gateway",
   "coordination/machine",
   "mirror/core",
-  "simulator/loader",
-  "simulator/testing",
 ]);
 
 /** The folders and files of `runtime/src`, lowest first. Each imports only from those before it. */

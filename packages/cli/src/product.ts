@@ -60,7 +60,7 @@ export function addAppOption(command: Command, { loadApp }: Product, required: b
 
 /**
  * The program's state machine, or the one that --app names.
- * @throws ToolError APP_INVALID when the file exports none.
+ * @throws CommandError APP_INVALID when the file exports none.
  */
 export async function appOf(
   { loadApp }: Product,
@@ -68,7 +68,7 @@ export async function appOf(
 ): Promise<StateMachine | undefined> {
   if (loadApp !== undefined) return (await loadApp())();
   if (app === undefined) return undefined;
-  const { loadAppModule } = await import("@narses/simulator/loader");
+  const { loadAppModule } = await import("@narses/rules");
   return (await loadAppModule(app, { guard })).app;
 }
 

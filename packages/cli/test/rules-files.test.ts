@@ -6,7 +6,7 @@ import { toHex, type Application } from "@narses/core";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster, loadCluster } from "@narses/host";
 import { loadRules } from "@narses/rules";
-import { assertSimulation, createTestBench } from "@narses/simulator/testing";
+import { assertSimulation, createTestBench } from "@narses/simulator";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { linkZod, shop, writeFiles } from "../../../test/support/rules-project.ts";
 import { until } from "../../../test/support/wait.ts";

@@ -1,9 +1,9 @@
 /** `narses/testing` tests an application without a cluster: one operation at a time, or in simulated runs with faults. */
-export { assertSimulation, createTestBench, testKey } from "@narses/simulator/testing";
+export { assertSimulation, createTestBench, testKey } from "@narses/simulator";
 export type {
   Asking,
   SimulationOptions,
   SimulationSummary,
   TestBench,
   TestBenchOptions,
-} from "@narses/simulator/testing";
+} from "@narses/simulator";

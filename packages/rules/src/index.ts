@@ -1,4 +1,6 @@
-/** @narses/rules builds and loads rules files. Each holds one version of an application. */
+/** @narses/rules builds and loads rules files, and loads an application from its sources. */
 export { loadRules } from "./load.ts";
 export { buildRules, type BuiltRules } from "./build/build.ts";
-export { reloaderOf } from "./build/reload.ts";
+export { appPath, importModule, isStateMachine, stateMachineOf } from "./module/import-module.ts";
+export { genesisFor, loadAppModule, type AppModule } from "./module/load-module.ts";
+export { readSources, type SourceProblem, type Sources } from "./module/sources.ts";

@@ -23,10 +23,6 @@ export interface Application {
   readonly invariant?: Invariant | undefined;
 }
 
-/** Returns the genesis data of a cluster whose clients have these public keys. */
-export const genesisFor = (genesis: unknown, keys: readonly string[]): unknown =>
-  typeof genesis === "function" ? (genesis as (...keys: readonly string[]) => unknown)(...keys) : genesis;
-
 export const COUNTER: Application = {
   app: counterApp,
   operation: (random, client) => ({ client, word: random.int(0, 0xffff) }),
@@ -35,12 +31,6 @@ export const COUNTER: Application = {
 
 /** The counter of the feature "leases", in which every operation of a scripted client renews a lease. */
 export const RENEWING_COUNTER: Application = { ...COUNTER, operation: (_random, client) => ({ client, renew: true }) };
-
-/** Returns whether a value is a state machine. The `apply` method that every function inherits does not count. */
-export function isStateMachine(value: unknown): value is StateMachine {
-  const apply: unknown = (value as Partial<StateMachine> | null | undefined)?.apply;
-  return typeof apply === "function" && apply !== Function.prototype.apply;
-}
 
 /**
  * Returns rules with a memory of their own, as a process has that has just started. Files of release 0.5 share one

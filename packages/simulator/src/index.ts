@@ -35,3 +35,5 @@ export type { Service } from "./costs/service.ts";
 export { PRICES } from "./costs/setting.ts";
 export { describeDistances, LAYOUTS, type Distances } from "./links/distances.ts";
 export { ddmin } from "./minimise/ddmin.ts";
+export { assertSimulation, type SimulationOptions, type SimulationSummary } from "./kit/assert-simulation.ts";
+export { createTestBench, testKey, type Asking, type TestBench, type TestBenchOptions } from "./kit/test-bench.ts";

@@ -4,7 +4,8 @@
  */
 import process from "node:process";
 import { oldestVersionOf, switchesOf, versionOf, type StateMachine } from "@narses/core";
-import { isStateMachine, type Application, type Invariant, type NextOperation } from "./application.ts";
+import { isStateMachine } from "@narses/rules";
+import type { Application, Invariant, NextOperation } from "./application.ts";
 import { diskId } from "./coverage/catalogue.ts";
 import type { Counts } from "./coverage/coverage.ts";
 import type { DiskHealth } from "./disks/disk-health.ts";

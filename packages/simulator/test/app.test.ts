@@ -1,16 +1,12 @@
 /** Tests simulating a user's application. It runs in whole replicas, and the simulator must catch its mistakes. */
 import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { fileURLToPath } from "node:url";
 import { describe, expect, test, vi } from "vitest";
 import type { StateMachine } from "@narses/core";
 import * as counter from "../examples/counter.ts";
 import * as broken from "../examples/not-deterministic.ts";
-import { stateMachineOf } from "../src/cli/app-module.ts";
-import { load, resolve } from "../src/cli/typescript-hooks.ts";
+import { stateMachineOf } from "@narses/rules";
 import { simulate } from "../src/index.ts";
-import { temporaryDirectory } from "../../../test/support/directories.ts";
 
 const bin = fileURLToPath(new URL("../bin/narses-sim.js", import.meta.url));
 const example = (name: string): string => fileURLToPath(new URL(`../examples/${name}.ts`, import.meta.url));
@@ -188,56 +184,5 @@ describe("narses-sim --app", () => {
     );
     expect(status).toBe(64);
     expect(stdout).toMatch(/APP|cannot load|exports no state machine/);
-  });
-});
-
-describe("TypeScript applications under the compiled simulator", () => {
-  const context = {
-    conditions: [],
-    importAttributes: {},
-    importAssertions: {},
-    format: undefined,
-    parentURL: "file:///app/my-app.ts",
-  };
-
-  test("load as ES modules, with enums and parameter properties, whatever their package.json says", async () => {
-    const dir = temporaryDirectory();
-    writeFileSync(join(dir, "package.json"), '{"type":"commonjs"}');
-    const file = join(dir, "my-app.ts");
-    writeFileSync(
-      file,
-      "enum Fee { None }\nclass Rule { constructor(readonly fee: Fee) {} }\nexport const fee: number = new Rule(Fee.None).fee;\n",
-    );
-    const { format, source } = await load(pathToFileURL(file).href, context, () =>
-      Promise.reject(new Error("left to Node")),
-    );
-    expect(format).toBe("module");
-    expect(await import(`data:text/javascript,${encodeURIComponent(String(source))}`)).toMatchObject({ fee: 0 });
-  });
-
-  test("dependencies and JavaScript are left to Node", async () => {
-    const left = { format: "module", source: "left to Node" };
-    for (const url of ["file:///app/node_modules/x/index.ts", "file:///app/x.js", "node:fs"])
-      expect(await load(url, context, () => left)).toBe(left);
-  });
-
-  test("may import each other without an extension or with a .js extension", async () => {
-    const here = new Set(["./rules.ts", "./ledger/index.ts"]);
-    const next = (specifier: string): { readonly url: string } => {
-      if (!here.has(specifier)) throw new TypeError(`no ${specifier}`);
-      return { url: specifier };
-    };
-    for (const [written, meant] of [
-      ["./rules.js", "./rules.ts"],
-      ["./rules", "./rules.ts"],
-      ["./ledger", "./ledger/index.ts"],
-      ["./rules.ts", "./rules.ts"],
-    ] as const) {
-      expect(await resolve(written, context, next)).toEqual({ url: meant });
-    }
-    await expect(resolve("./nothing.js", context, next)).rejects.toThrow("no ./nothing.js");
-    await expect(resolve("./rules.js", { ...context, parentURL: "file:///app/x.js" }, next)).rejects.toThrow(
-      "no ./rules.js",
-    );
   });
 });

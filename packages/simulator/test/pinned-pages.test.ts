@@ -9,7 +9,7 @@ import {
 } from "@narses/core";
 import { expect, test } from "vitest";
 import { Random } from "../src/base/random.ts";
-import { createTestBench } from "../src/testing.ts";
+import { createTestBench } from "../src/index.ts";
 
 interface Post {
   readonly topic: string;

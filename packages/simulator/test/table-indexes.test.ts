@@ -1,7 +1,7 @@
 /** Tests the secondary indexes of tables on the executor of a replica. */
 import { defineStateMachine, defineTable, type OrderedStore, type Row } from "@narses/core";
 import { expect, expectTypeOf, test } from "vitest";
-import { createTestBench } from "../src/testing.ts";
+import { createTestBench } from "../src/index.ts";
 
 interface User {
   readonly team: string;

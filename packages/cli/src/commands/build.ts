@@ -12,7 +12,7 @@ interface BuildFlags {
 
 async function build({ output }: CommandContext, [source = "app.ts"]: Args, flags: BuildFlags): Promise<undefined> {
   const { buildRules } = await import("@narses/rules");
-  const { appPath } = await import("@narses/simulator/loader");
+  const { appPath } = await import("@narses/rules");
   const built = await buildRules(appPath(source), appPath(flags.out), { replace: flags.replace === true });
   for (const warning of built.warnings) output.note(`warning: ${warning}`);
   const { file, version, hash, packages, isNew } = built;

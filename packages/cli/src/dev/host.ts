@@ -25,7 +25,7 @@ import {
   type CreatedCluster,
   type RunningReplica,
 } from "@narses/host";
-import { genesisFor, type AppModule } from "@narses/simulator/loader";
+import { genesisFor, type AppModule } from "@narses/rules";
 import { CommandError, EXIT, failureOf, type Exit, type Failure } from "../failure.ts";
 import { freePorts } from "../ports.ts";
 import { jsonSchemaOf, receiptText } from "@narses/gateway";

@@ -10,7 +10,7 @@ import { DEFAULT_PARAMETERS, toHex, type ClusterConfig, type Parameters as Clust
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster } from "@narses/host";
 import { createClientTransport } from "@narses/network";
-import { genesisFor } from "@narses/simulator/loader";
+import { genesisFor } from "@narses/rules";
 import type { Conditions, Sample } from "./replica-process.ts";
 import { TAPPED_LIMITS, type TapOrder } from "./tap.ts";
 

@@ -16,6 +16,7 @@ import {
 } from "@narses/cli";
 import { faultsOf, type Protocol } from "../complexity/index.ts";
 import { REPLICAS_MAX } from "@narses/core";
+import { Random, type NextOperation } from "@narses/simulator";
 import { pointName, reportLoad, type LoadPoint, type LoadRow } from "../bench/load-report.ts";
 import type { Plan } from "../bench/measure.ts";
 import { runBenchmark } from "../bench/runner.ts";
@@ -86,17 +87,24 @@ function titleOf({ bundle, clients, running, delay, crashed }: Flags): string {
   return [plural(running === true ? 1 : clients, "client"), `bundles of ${bundle}`, ...conditions].join(", ");
 }
 
+/** Returns a client's next operation, if the module exports `operation`. The sequence is the same in every run. */
+function generatorOf(operation: unknown): ((client: number, keys: readonly string[]) => unknown) | undefined {
+  if (typeof operation !== "function") return undefined;
+  const random = new Random("operations");
+  return (client, keys) => (operation as NextOperation)(random, client, keys);
+}
+
 async function load(context: CommandContext, command: Command, flags: Flags): Promise<Exit> {
   checkOptions(command, flags);
   const [{ loadAppModule }, { withTarget }, { measure }] = await Promise.all([
-    import("@narses/simulator/loader"),
+    import("@narses/rules"),
     import("../bench/target.ts"),
     import("../bench/measure.ts"),
   ]);
   const module = await loadAppModule(flags.app);
   const isDefault = flags.app === BUILT_IN && flags.running !== true;
   const fixed = flags.operation === undefined ? undefined : parseJson(flags.operation, "--operation", inShell);
-  const fallback = module.nextOperation ?? (isDefault ? (): string => MESSAGE : undefined);
+  const fallback = generatorOf(module.operation) ?? (isDefault ? (): string => MESSAGE : undefined);
   const nextOperation = fixed === undefined ? fallback : (): unknown => fixed;
   if (nextOperation === undefined) {
     const how = "pass --operation JSON, or an --app that has `export const operation = (random, client) => …`";

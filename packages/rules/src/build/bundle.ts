@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { basename, dirname, extname } from "node:path";
-import { CommandError, EXIT } from "@narses/core";
+import { refusal } from "../refusal.ts";
 import type { BuildFailure, Loader, Message, OnLoadResult, OnResolveArgs, OnResolveResult, PluginBuild } from "esbuild";
 import { FROM_NARSES, FROM_NODE } from "../provided.ts";
 import { sourceAt, type Source } from "./names.ts";
@@ -36,7 +36,6 @@ const NARSES = Object.keys(FROM_NARSES)
   .map((name) => `export const ${name} = /* @__PURE__ */ (() => require("narses").${name})();`)
   .join("\n");
 
-export const refusal = (message: string): CommandError => new CommandError("APP_INVALID", EXIT.setup, message);
 const refused = (text: string): OnResolveResult => ({ errors: [{ text }] });
 
 /** Returns the result for a module that is not bundled, or undefined for any other. */

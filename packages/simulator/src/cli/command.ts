@@ -1,5 +1,6 @@
 /** Creates and runs a command line of the simulator, and turns its errors into exit codes. */
 import process from "node:process";
+import { CommandError } from "@narses/core";
 import { Command, CommanderError, InvalidArgumentError } from "commander";
 import { EXIT, type ExitCode } from "./exit.ts";
 import { ToolError } from "./tool-error.ts";
@@ -19,7 +20,7 @@ export const checked =
 
 function report(error: unknown): ExitCode {
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
-  if (error instanceof ToolError || error instanceof RangeError) {
+  if (error instanceof ToolError || error instanceof CommandError || error instanceof RangeError) {
     print(error.message);
     return EXIT.usage;
   }

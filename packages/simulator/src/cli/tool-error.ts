@@ -3,7 +3,7 @@ export type ToolErrorCode =
   | "WORKER_DIED" // A worker process exited without answering.
   | "STATE_INVALID" // A state file is damaged or belongs to another campaign.
   | "SCENARIO_INVALID" // A scenario file is damaged or has another format.
-  | "APP_INVALID"; // The module named by `--app` cannot be loaded or lacks an export.
+  | "APP_INVALID"; // The module named by `--app` lacks an export.
 
 export class ToolError extends Error {
   override readonly name = "ToolError";

@@ -16,7 +16,7 @@ import { checkAppVersion, endLease, leaseStore, noteAppVersion } from "@narses/e
 import { genesisHeader } from "@narses/runtime";
 import { MemoryBackend, openStateOver, snapshotInMemory, type AuthenticatedState } from "@narses/storage/portable";
 import { createCodec } from "@narses/wire";
-import { genesisFor } from "../application.ts";
+import { genesisFor } from "@narses/rules";
 
 export interface Start {
   readonly state: AuthenticatedState;

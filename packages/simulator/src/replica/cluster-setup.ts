@@ -1,7 +1,8 @@
 /** Derives the founding cluster configuration, the keys and the codecs of a run from its plan. */
 import { epoch, replicaId, toHex, type ClusterConfig, type Digest } from "@narses/core";
 import { Epochs } from "@narses/client";
-import { type Application, COUNTER, genesisFor } from "../application.ts";
+import { genesisFor } from "@narses/rules";
+import { type Application, COUNTER } from "../application.ts";
 import { realClientKeyNames } from "../clients/real-clients.ts";
 import { firstKey, memberOf } from "../epochs/changes.ts";
 import { Rosters } from "../epochs/rosters.ts";

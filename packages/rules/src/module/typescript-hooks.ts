@@ -1,7 +1,7 @@
 /**
  * Module hooks that load a TypeScript application on every version of Node. Some versions cannot strip types, and those
  * that can refuse enums and parameter properties. The application always loads as an ES module, because as CommonJS it
- * would get a second copy of `@narses/core`. `app-module.ts` registers the hooks. Node loads the dependencies itself.
+ * would get a second copy of `@narses/core`. `import-module.ts` registers the hooks. Node loads the dependencies itself.
  */
 import { readFileSync } from "node:fs";
 import type {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { misspeltMembers } from "../src/cli/misspelt.ts";
+import { misspeltMembers } from "../src/module/misspelt.ts";
 
 test("a member that resembles a missing known member gets a warning, and other members do not", () => {
   const named = misspeltMembers({
