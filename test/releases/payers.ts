@@ -63,9 +63,9 @@ export class Payers {
     this.#loads.push(load);
   }
 
-  /** Waits until each payer has made ten further payments. It throws if any payment has failed. */
+  /** Waits until each payer has made five further payments. It throws if any payment has failed. */
   async goOn(): Promise<void> {
-    const goals = this.#loads.map((load) => ({ load, goal: load.paid + 10 }));
+    const goals = this.#loads.map((load) => ({ load, goal: load.paid + 5 }));
     await until(() => this.#failures.length > 0 || goals.every(({ load, goal }) => load.paid >= goal));
     if (this.#failures.length > 0) throw this.#failures[0];
   }

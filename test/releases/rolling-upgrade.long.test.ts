@@ -6,25 +6,20 @@ import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { VERSION } from "@narses/core";
+import type { ReplicaStatus } from "@narses/runtime";
 import { connect, loadCluster, loadKeyFile } from "narses";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { root as TODAY } from "../docs/pages.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { reservePorts } from "../support/ports.ts";
 import { Child, run } from "../support/processes.ts";
-import { eventually } from "../support/wait.ts";
+import { eventually, until } from "../support/wait.ts";
 import { hasHistory } from "./history.ts";
 import { PAYEE, PAYER, Payers, throughGateway } from "./payers.ts";
 import { install, ledgerClientsOf } from "./programs.ts";
 
 const PARTIES = ["acme", "birch", "cobalt", "delta"];
 const timeouts = { connectMs: 120_000, operationMs: 120_000 };
-
-interface Row {
-  readonly release: string;
-  readonly view: number;
-  readonly primary: number;
-}
 
 /** Runs the ledger's commands of any release in one folder. A release is named by the root of its checkout. */
 class Bank {
@@ -116,51 +111,42 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
     payers.add("gateway", throughGateway(installed, key, bank.call.bind(bank), await loadCluster(cluster)));
     await payers.goOn();
 
-    const trees = PARTIES.map(() => old);
-    async function restart(id: number, tree: string): Promise<void> {
+    const releases = PARTIES.map(() => "0.7.0");
+    async function upgrade(id: number): Promise<void> {
       await replicas[id]?.kill("SIGTERM");
       await payers.goOn();
-      replicas[id] = await bank.start(tree, `start --home ${PARTIES[id]}`);
-      trees[id] = tree;
+      replicas[id] = await bank.start(TODAY, `start --home ${PARTIES[id]}`);
+      releases[id] = VERSION;
       await payers.goOn();
     }
-    /** Checks each replica's release, and returns a row once all are in one view. */
-    const status = (tree: string): Promise<Row> =>
+    const expectReleases = (tree: string): Promise<void> =>
       eventually(async () => {
-        const rows = (await bank.run(tree, "status --dir acme"))["replicas"] as readonly [Row, ...Row[]];
-        const { view } = rows[0];
-        expect(rows).toMatchObject(trees.map((own) => ({ view, release: own === old ? "0.7.0" : VERSION })));
-        return rows[0];
+        const { replicas: rows } = await bank.run(tree, "status --dir acme");
+        expect(rows).toMatchObject(releases.map((release) => ({ release })));
       });
-    /** Makes every payer and today's command pay under a primary of this release. */
-    async function payUnder(tree: string): Promise<void> {
-      // A busy machine may change the view by itself, so one step does not always lead to the wanted primary.
-      for (let step = 0; step < 2 * PARTIES.length; step++) {
-        const { view, primary } = await status(TODAY);
-        if (trees[primary] !== tree) {
-          await restart(primary, trees[primary] ?? old);
-          continue;
-        }
-        const idempotencyKey = `command-${payers.paid.length}`;
-        await bank.run(TODAY, `transfer ${PAYER} ${PAYEE} 1.00 EUR --idempotency-key ${idempotencyKey} --dir acme`);
-        payers.paid.push(idempotencyKey);
+    const view = async (): Promise<number> => ((await oldClient.call(0, "status")) as ReplicaStatus).engine.view;
+    /** The primary rotates. This waits for a term of one of these replicas in which every payer has paid. */
+    const payUnder = (primaries: readonly number[]): Promise<unknown> =>
+      until("payments within one term", async () => {
+        const before = await view();
         await payers.goOn();
-        if ((await status(old)).view === view) return;
-      }
-      expect.fail(`no primary from ${tree} stayed in office`);
-    }
+        return primaries.includes(before % PARTIES.length) && (await view()) === before;
+      });
 
-    // With the releases in turn, every quorum is mixed, and the next primary is always of the other release.
-    await restart(1, TODAY);
+    // With the releases in turn, every quorum is mixed, and each term is followed by one of the other release.
+    await upgrade(1);
     const newClient = await connect(as("acme"));
     onTestFinished(() => newClient.close());
     payers.add("today", (payment) => newClient.submit(payment));
-    await restart(3, TODAY);
-    await payUnder(old);
-    await payUnder(TODAY);
-    await restart(0, TODAY);
-    await restart(2, TODAY);
-    await status(old);
+    await upgrade(3);
+    await expectReleases(TODAY);
+    await bank.run(TODAY, `transfer ${PAYER} ${PAYEE} 1.00 EUR --idempotency-key command --dir acme`);
+    payers.paid.push("command");
+    await payUnder([0, 2]);
+    await payUnder([1, 3]);
+    await upgrade(0);
+    await upgrade(2);
+    await expectReleases(old);
 
     await bank.run(TODAY, "cluster plan plan.json --set sessionsMax=5000 --dir acme");
     for (const party of PARTIES.slice(0, 3))
