@@ -16,11 +16,8 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 /** Runs the benchmark command as a user would. */
 export function bench(...args: readonly string[]): Promise<void> {
   return new Promise((resolve, reject) => {
-    execFile(
-      process.execPath,
-      ["--import", "tsx", "--conditions=@narses/source", MAIN, ...args],
-      { cwd: ROOT },
-      (error, _, stderr) => (error === null ? resolve() : reject(new RangeError(stderr))),
+    execFile(process.execPath, ["--conditions=@narses/source", MAIN, ...args], { cwd: ROOT }, (error, _, stderr) =>
+      error === null ? resolve() : reject(new RangeError(stderr)),
     );
   });
 }

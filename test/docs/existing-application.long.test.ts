@@ -28,7 +28,7 @@ const NARSES = `${root}packages/narses/bin/narses.js`;
 const WRITERS = 50;
 const LIAR = 3;
 const node = (...args: string[]) =>
-  new Child(process.execPath, ["--import", "tsx", "--conditions=@narses/source", ...args], {
+  new Child(process.execPath, ["--conditions=@narses/source", ...args], {
     cwd: root,
   }).logOnFailure();
 const outputOf = (program: string, ...args: string[]) =>

@@ -17,8 +17,6 @@ const V8_FLAGS = [
 test("a long scan of a database leaves its entries out of the heap's old generation", async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [
     ...V8_FLAGS,
-    "--import",
-    "tsx",
     "--conditions=@narses/source",
     PROGRAM,
     join(temporaryDirectory(), "state"),

@@ -30,10 +30,10 @@ export function installedProject(): Project {
 export async function expectCounts(installed: Project): Promise<void> {
   const blocks = readFileSync(new URL("../../README.md", import.meta.url), "utf8").matchAll(/```ts\n([^]*?)```/g);
   const [app = "", main = ""] = [...blocks].map(([, code]) => code);
-  // A folder of its own keeps zod and tsx away from the other tests. It finds `narses` in its parent.
+  // A folder of its own keeps zod away from the other tests. It finds `narses` in its parent.
   const project = installed.within("readme");
   project.write("package.json", JSON.stringify({ private: true, type: "module" }));
-  for (const name of ["zod", "tsx"]) expect(project.install(name)).toMatchObject({ status: 0 });
+  expect(project.install("zod")).toMatchObject({ status: 0 });
   project.write("app.ts", app);
   // The stored clusters of earlier releases listen on the default ports, and their test may run at the same time.
   const [port] = await reservePorts(4);
@@ -41,7 +41,7 @@ export async function expectCounts(installed: Project): Promise<void> {
   expect(code).toContain(`port: ${port}`);
   project.write("main.ts", code);
   for (const total of [5, 10])
-    expect(project.run("npx", "tsx", "main.ts")).toEqual({
+    expect(project.run("node", "main.ts")).toEqual({
       status: 0,
       said: expect.stringMatching(`^total ${total}, signed by replicas \\d,\\d\n$`) as string,
     });

@@ -1,7 +1,7 @@
 /**
  * Makes a sample, FILE.tar.gz, for `growth.test.ts`: a snapshot, and the home of a replica that has removed old blocks.
- * Run it when one of these formats is new, and keep the samples of before. node --import tsx
- * --conditions=@narses/source test/stored/make-growth.ts FILE.tar.gz
+ * Run it when one of these formats is new, and keep the samples of before.
+ * node --conditions=@narses/source test/stored/make-growth.ts FILE.tar.gz
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

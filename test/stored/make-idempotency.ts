@@ -1,6 +1,6 @@
 /**
  * Makes a sample, FILE.tar.gz, for `idempotency.test.ts`: a restored cluster whose state and blocks hold idempotency keys.
- * node --import tsx --conditions=@narses/source test/stored/make-idempotency.ts FILE.tar.gz
+ * node --conditions=@narses/source test/stored/make-idempotency.ts FILE.tar.gz
  */
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, rmSync } from "node:fs";

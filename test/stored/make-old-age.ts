@@ -1,7 +1,7 @@
 /**
  * Makes a sample, FILE.tar.gz, for `old-age.test.ts`: the home of a replica beyond slot 2^33 and view 2^32, whose key
  * index has used its ids once. Run it when one of these formats is new, and keep older samples.
- * node --import tsx --conditions=@narses/source test/stored/make-old-age.ts FILE.tar.gz
+ * node --conditions=@narses/source test/stored/make-old-age.ts FILE.tar.gz
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -1,6 +1,6 @@
 /**
  * Makes a sample, FILE.tar.gz, for `parties.test.ts`: the home of a replica whose full session table names parties.
- * node --import tsx --conditions=@narses/source test/stored/make-parties.ts FILE.tar.gz
+ * node --conditions=@narses/source test/stored/make-parties.ts FILE.tar.gz
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -1,7 +1,7 @@
 /**
  * Makes a sample, FILE.tar.gz, for `recovery.test.ts`: an archive through two epochs, and the signed successor of its
- * cluster. Run it when one of these formats is new, and keep the samples of before. node --import tsx
- * --conditions=@narses/source test/stored/make-recovery.ts FILE.tar.gz
+ * cluster. Run it when one of these formats is new, and keep the samples of before.
+ * node --conditions=@narses/source test/stored/make-recovery.ts FILE.tar.gz
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync } from "node:fs";

@@ -1,6 +1,6 @@
 /**
  * Makes a sample, FILE.tar.gz, for `rules-files.test.ts`: two rules files, and a replica that has run both.
- * node --import tsx --conditions=@narses/source test/stored/make-rules-files.ts FILE.tar.gz
+ * node --conditions=@narses/source test/stored/make-rules-files.ts FILE.tar.gz
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,7 +1,7 @@
 /**
  * Makes a sample, FILE.tar.gz, for `split-pages.test.ts`: a cluster that adopted `pageSplitBytes` with a large page, a
  * snapshot and a proof of it, and subpages that were written ahead of their checkpoint. Keep older samples.
- * node --import tsx --conditions=@narses/source test/stored/make-split-pages.ts FILE.tar.gz
+ * node --conditions=@narses/source test/stored/make-split-pages.ts FILE.tar.gz
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -2,7 +2,7 @@
  * Makes a sample, FILE.tar.gz, for `state-bits.test.ts`: the home of a replica with `stateBits: 20`, whose state holds
  * pages that were written ahead of their checkpoint. Run it when one of these formats is new, and keep older samples.
  * With `--checkpoint-roots` or `--page-log` after the file, the cluster also has that parameter.
- * node --import tsx --conditions=@narses/source test/stored/make-state-bits.ts FILE.tar.gz
+ * node --conditions=@narses/source test/stored/make-state-bits.ts FILE.tar.gz
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -1,6 +1,6 @@
 /**
  * Makes a sample, FILE.tar.gz, for `view-change.test.ts`: vote logs with the records of the compact view change.
- * node --import tsx --conditions=@narses/source test/stored/make-view-change.ts FILE.tar.gz
+ * node --conditions=@narses/source test/stored/make-view-change.ts FILE.tar.gz
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -1,7 +1,7 @@
 /**
  * Makes a sample of the formats as they are now, FILE.tar.gz, for `formats.test.ts`: a cluster of one replica, killed
- * after some work, and a proof that it gave. Run it when a format is new, and keep the samples of before. node --import
- * tsx --conditions=@narses/source test/stored/make.ts FILE.tar.gz
+ * after some work, and a proof that it gave. Run it when a format is new, and keep the samples of before.
+ * node --conditions=@narses/source test/stored/make.ts FILE.tar.gz
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -203,7 +203,7 @@ describe.runIf(hasPrograms("chromium", "firefox-esr"))("the example with logins"
     const dev = reader.follow("narses dev", port(7070, gateway), address(3000, web));
     await Promise.all([
       dev.prints(/log in /),
-      ready(reader.follow("tsx dev.ts", port(3000, web), address(7070, gateway))),
+      ready(reader.follow("node dev.ts", port(3000, web), address(7070, gateway))),
     ]);
     const page = await logIn(await newDevice(local(web)), "dora");
     await write(page, "hello");

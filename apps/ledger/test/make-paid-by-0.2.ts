@@ -1,6 +1,6 @@
 /**
  * Makes the sample for `paid-by-0.2.long.test.ts`: a ledger of one replica, and the files that release 0.2 paid.
- * node --import tsx apps/ledger/test/make-paid-by-0.2.ts RELEASE_0.2/bin/narses-ledger.js PORT FILE.tar.gz
+ * node apps/ledger/test/make-paid-by-0.2.ts RELEASE_0.2/bin/narses-ledger.js PORT FILE.tar.gz
  */
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

@@ -10,8 +10,8 @@ export type Program = "bundled" | "sources";
 const NAMES = ["replica-process", "load-process"] as const;
 
 /**
- * Bundles the programs and returns the form to measure. If bundling fails it falls back to the sources, which cost more
- * CPU because tsx wraps every closure to keep its name.
+ * Bundles the programs and returns the form to measure. If bundling fails it falls back to the sources, which start
+ * more slowly.
  */
 export async function prepare(progress: (text: string) => void): Promise<Program> {
   try {
@@ -20,7 +20,7 @@ export async function prepare(progress: (text: string) => void): Promise<Program
     return "bundled";
   } catch (error) {
     progress(
-      "bundling failed, so the sources are measured through tsx instead: " +
+      "bundling failed, so the sources are measured instead: " +
         (error instanceof Error ? error.message.slice(0, 500) : String(error)),
     );
     return "sources";
@@ -30,7 +30,7 @@ export async function prepare(progress: (text: string) => void): Promise<Program
 /** Lets another checkout bundle its own programs. */
 export async function prepareCheckout(cwd: string): Promise<void> {
   const code = `import("./bench/src/load/bundle.ts").then(({ bundle }) => bundle(${JSON.stringify(NAMES)}))`;
-  await promisify(execFile)(process.execPath, ["--import", "tsx", "--eval", code], { cwd });
+  await promisify(execFile)(process.execPath, ["--eval", code], { cwd });
 }
 
 /** Returns the arguments for Node. `name` is a file of this directory, without its extension. */

@@ -26,7 +26,7 @@ const randomBelow = (end: number, seed: number): number =>
   createHash("sha256").update(String(seed)).digest().readUInt32BE() % end;
 
 async function storeOf({ checkout = ROOT }: Variant, directory: string): Promise<Stepper> {
-  const node = ["--import", "tsx", "--conditions=@narses/source"];
+  const node = ["--conditions=@narses/source"];
   const args = [...node, fileURLToPath(new URL("store-process.ts", import.meta.url)), checkout, directory];
   const replica = new Child({ name: `the store of ${checkout}`, args, cwd: ROOT });
   await replica.ready;

@@ -22,7 +22,7 @@ function command(name: string, body: string, before: readonly string[] = []): Ch
     file,
     `import { runProcess } from ${JSON.stringify(source)};\nawait runProcess(async (_, surroundings) => {\n${body}\n});\n`,
   );
-  const [program = "", ...args] = [...before, process.execPath, "--import", "tsx", "--conditions=@narses/source", file];
+  const [program = "", ...args] = [...before, process.execPath, "--conditions=@narses/source", file];
   return spawn(program, args, { stdio: ["pipe", "pipe", "pipe"] });
 }
 

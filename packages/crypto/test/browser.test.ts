@@ -1,21 +1,9 @@
-import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { createContext, runInContext } from "node:vm";
 import { toHex } from "@narses/core";
+import { build } from "esbuild";
 import { describe, expect, it } from "vitest";
 import { merkleRoot, signingKeyFromSeed } from "../src/index.ts";
-
-interface BuildResult {
-  readonly outputFiles: readonly { readonly text: string }[];
-  readonly metafile: { readonly inputs: Readonly<Record<string, unknown>> };
-}
-interface Bundler {
-  build(options: Readonly<Record<string, unknown>>): Promise<BuildResult>;
-}
-
-/** Borrows esbuild from tsx, to avoid adding a dependency for one test. */
-const require = createRequire(import.meta.url);
-const { build } = createRequire(require.resolve("tsx/package.json"))("esbuild") as Bundler;
 
 /** The script for the page. It exercises the browser entry and stores the results as JSON. */
 const PAGE = `

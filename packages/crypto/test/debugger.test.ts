@@ -14,7 +14,7 @@ const PROGRAM = `
   process.kill(process.pid, "SIGUSR2");`;
 
 test("a process that holds a key takes SIGUSR1 away from the debugger, and still ends by itself", () => {
-  const flags = ["--import=tsx", "--conditions=@narses/source", "--input-type=module"];
+  const flags = ["--conditions=@narses/source", "--input-type=module"];
   const options = { cwd: import.meta.dirname, encoding: "utf8", env: { ...process.env, FORCE_COLOR: "0" } } as const;
   const { status, stdout } = spawnSync(process.execPath, [...flags, "-e", PROGRAM], options);
   expect([status, stdout]).toEqual([0, "0 1 undefined\n"]);

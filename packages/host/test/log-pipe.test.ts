@@ -8,7 +8,7 @@ test("a process that logs into a pipe still loads the fastest signature backend"
     import { createPinoLogger } from "../src/telemetry/pino-logger.ts";
     createPinoLogger();
     console.log(backends()[0].name);`;
-  const args = ["--import", "tsx", "--conditions=@narses/source", "--input-type=module", "--eval", program];
+  const args = ["--conditions=@narses/source", "--input-type=module", "--eval", program];
   expect(
     execFileSync(process.execPath, args, {
       cwd: new URL(".", import.meta.url),

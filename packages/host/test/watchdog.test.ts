@@ -15,6 +15,6 @@ test.for([
   ["leaves early, short and nested calls to node:vm, and all calls under a debugger", "fallback"],
 ] as const)("the watchdog %s", { timeout: 60_000 }, async ([, name], { signal }) => {
   const options = { signal, killSignal: "SIGKILL" } as const;
-  const { stdout } = await promisify(execFile)(process.execPath, ["--import", "tsx", CHILD, name], options);
+  const { stdout } = await promisify(execFile)(process.execPath, [CHILD, name], options);
   expect(stdout).toBe("done");
 });

@@ -141,7 +141,7 @@ describe("a replica that dies", () => {
       fileURLToPath(new URL("./peer-process.ts", import.meta.url)),
       [JSON.stringify(cluster), String(i)],
       {
-        execArgv: ["--import", "tsx", "--conditions=@narses/source"],
+        execArgv: ["--conditions=@narses/source"],
       },
     );
     children.add(child);

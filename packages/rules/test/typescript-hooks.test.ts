@@ -23,20 +23,18 @@ describe("TypeScript applications", () => {
       file,
       "enum Fee { None }\nclass Rule { constructor(readonly fee: Fee) {} }\nexport const fee: number = new Rule(Fee.None).fee;\n",
     );
-    const { format, source } = await load(pathToFileURL(file).href, context, () =>
-      Promise.reject(new Error("left to Node")),
-    );
+    const { format, source } = load(pathToFileURL(file).href, context, () => expect.unreachable("left to Node"));
     expect(format).toBe("module");
     expect(await import(`data:text/javascript,${encodeURIComponent(String(source))}`)).toMatchObject({ fee: 0 });
   });
 
-  test("dependencies and JavaScript are left to Node", async () => {
+  test("dependencies and JavaScript are left to Node", () => {
     const left = { format: "module", source: "left to Node" };
     for (const url of ["file:///app/node_modules/x/index.ts", "file:///app/x.js", "node:fs"])
-      expect(await load(url, context, () => left)).toBe(left);
+      expect(load(url, context, () => left)).toBe(left);
   });
 
-  test("may import each other without an extension or with a .js extension", async () => {
+  test("may import each other without an extension or with a .js extension", () => {
     const here = new Set(["./rules.ts", "./ledger/index.ts"]);
     const next = (specifier: string): { readonly url: string } => {
       if (!here.has(specifier)) throw new TypeError(`no ${specifier}`);
@@ -48,11 +46,9 @@ describe("TypeScript applications", () => {
       ["./ledger", "./ledger/index.ts"],
       ["./rules.ts", "./rules.ts"],
     ] as const) {
-      expect(await resolve(written, context, next)).toEqual({ url: meant });
+      expect(resolve(written, context, next)).toEqual({ url: meant });
     }
-    await expect(resolve("./nothing.js", context, next)).rejects.toThrow("no ./nothing.js");
-    await expect(resolve("./rules.js", { ...context, parentURL: "file:///app/x.js" }, next)).rejects.toThrow(
-      "no ./rules.js",
-    );
+    expect(() => resolve("./nothing.js", context, next)).toThrow("no ./nothing.js");
+    expect(() => resolve("./rules.js", { ...context, parentURL: "file:///app/x.js" }, next)).toThrow("no ./rules.js");
   });
 });

@@ -87,7 +87,7 @@ export interface Child {
 export function startChild(script: string, options: { readonly stdout?: number }, ...args: readonly string[]): Child {
   const root = fileURLToPath(new URL("../../..", import.meta.url));
   const path = fileURLToPath(new URL(script, import.meta.url));
-  const argv = ["--import", "tsx", "--conditions=@narses/source", path, ...args];
+  const argv = ["--conditions=@narses/source", path, ...args];
   const child = spawn(process.execPath, argv, { cwd: root, stdio: ["pipe", options.stdout ?? "pipe", "inherit"] });
   const lines = child.stdout === null ? undefined : createInterface({ input: child.stdout })[Symbol.asyncIterator]();
   const ended = new Promise<void>((resolve) => child.once("exit", () => resolve()));

@@ -1,7 +1,7 @@
 /**
  * Writes samples/payment-day.csv or, given arguments, a payment day of any size:
  *
- *   node --import tsx --conditions=@narses/source apps/ledger/src/demo/generate.ts [FILE] [PAYMENTS] [SEED]
+ *   node --conditions=@narses/source apps/ledger/src/demo/generate.ts [FILE] [PAYMENTS] [SEED]
  */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";

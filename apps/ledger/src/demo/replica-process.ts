@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { NarsesError } from "narses";
 import { forkReplica, type ForkedReplica } from "narses/cli";
 
-/** The programs run the way this process does, either from the sources through tsx or bundled. */
+/** The programs run the way this process does, either from the sources or bundled. */
 const pathOf = (source: string, bundled: string | URL): string =>
   fileURLToPath(new URL(import.meta.url.endsWith(".ts") ? source : bundled, import.meta.url));
 const LEDGER = pathOf("../main.ts", "../../bin/narses-ledger.js");

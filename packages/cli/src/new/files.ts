@@ -67,6 +67,8 @@ export const TSCONFIG = `{
     "module": "nodenext",
     "types": ["node"],
     "allowImportingTsExtensions": true,
+    "erasableSyntaxOnly": true,
+    "verbatimModuleSyntax": true,
     "noEmit": true,
     "skipLibCheck": true
   },
@@ -121,12 +123,11 @@ export const manifest = (name: string, narses: string, manager: string): string 
       scripts: {
         dev: "narses dev app.ts",
         build: "narses build",
-        test: "tsc && narses build && node --import tsx --test app.test.ts",
+        test: "tsc && narses build && node --test app.test.ts",
       },
       dependencies: { narses, zod: "^4.7.3" },
       devDependencies: {
         "@types/node": "^26.6.13",
-        tsx: "^4.23.18",
         // TypeScript 7 cannot read the archives in which Yarn keeps packages.
         typescript: manager === "yarn" ? "^6.0.3" : "^7.1.2",
       },

@@ -1,6 +1,6 @@
 /** Imports the module that `--app` names, and finds the state machine among its exports. */
 import { existsSync, realpathSync } from "node:fs";
-import nodeModule from "node:module";
+import { registerHooks } from "node:module";
 import { dirname, resolve } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
@@ -21,17 +21,10 @@ function userDirectory(): string {
 /** Resolves a path from the command line against the directory in which the user ran the command. */
 export const appPath = (path: string): string => resolve(userDirectory(), path);
 
-/** Node deprecates `module.register` from this version on. */
-const SYNCHRONOUS_HOOKS_SINCE = 25;
-let typeScriptHooks: Promise<void> | undefined;
+let typeScriptHooks: Promise<unknown> | undefined;
 
-async function registerHooks(): Promise<void> {
-  if (import.meta.url.endsWith(".ts")) return; // This file was itself loaded as TypeScript.
-  if (Number.parseInt(process.versions.node, 10) < SYNCHRONOUS_HOOKS_SINCE)
-    return nodeModule.register(new URL("./typescript-hooks.js", import.meta.url));
-  const { synchronousHooks } = await import("./typescript-hooks.ts");
-  (nodeModule as unknown as { registerHooks(hooks: object): void }).registerHooks(synchronousHooks);
-}
+/** The hooks load esbuild, which an application in JavaScript does not need. */
+const useTypeScriptHooks = async (): Promise<unknown> => registerHooks(await import("./typescript-hooks.ts"));
 
 /**
  * Imports the TypeScript or JavaScript module at an absolute path.
@@ -43,7 +36,7 @@ export async function importModule(path: string): Promise<Readonly<Record<string
       `${path} does not exist: --app must name a module that exports a state machine as \`app\`, or a folder of rules files`,
     );
   try {
-    if (/\.m?tsx?$/.test(path)) await (typeScriptHooks ??= registerHooks());
+    if (/\.m?tsx?$/.test(path)) await (typeScriptHooks ??= useTypeScriptHooks());
     return (await import(pathToFileURL(path).href)) as Record<string, unknown>;
   } catch (error) {
     throw refusal(`cannot load ${path}: ${error instanceof Error ? error.message : String(error)}`);

@@ -51,7 +51,7 @@ export async function readSources(path: string): Promise<Sources | SourceProblem
       packages: "external",
       platform: "node",
       format: "esm",
-      target: "node20",
+      target: "node26",
       write: false,
       metafile: true,
       logLevel: "silent",

@@ -1,19 +1,12 @@
 /**
- * Module hooks that load a TypeScript application on every version of Node. Some versions cannot strip types, and those
- * that can refuse enums and parameter properties. The application always loads as an ES module, because as CommonJS it
- * would get a second copy of `@narses/core`. `import-module.ts` registers the hooks. Node loads the dependencies itself.
+ * Module hooks that load a TypeScript application. Node itself refuses enums, parameter properties and imports without
+ * an extension. The application always loads as an ES module, because as CommonJS it would get a second copy of
+ * `@narses/core`. `import-module.ts` registers the hooks. Node loads the dependencies itself.
  */
 import { readFileSync } from "node:fs";
-import type {
-  LoadFnOutput,
-  LoadHook,
-  LoadHookContext,
-  ResolveFnOutput,
-  ResolveHook,
-  ResolveHookContext,
-} from "node:module";
+import type { LoadHookSync, ResolveFnOutput, ResolveHookContext, ResolveHookSync } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { transform, transformSync, type TransformOptions } from "esbuild";
+import { transformSync } from "esbuild";
 import { aliasedPaths } from "./tsconfig.ts";
 
 /** Returns whether a URL names one of the application's own TypeScript files. */
@@ -50,20 +43,11 @@ function* candidates(specifier: string, { parentURL }: ResolveHookContext): Gene
   yield* meant.flatMap(otherNames);
 }
 
-function compilation(url: string): [source: string, options: TransformOptions] {
-  const sourcefile = fileURLToPath(url);
-  const loader = url.endsWith("x") ? "tsx" : "ts";
-  return [
-    readFileSync(sourcefile, "utf8"),
-    { loader, format: "esm", target: "node20", sourcefile, sourcemap: "inline" },
-  ];
-}
-
-export const resolve: ResolveHook = async (specifier, context, next) => {
+export const resolve: ResolveHookSync = (specifier, context, next) => {
   let firstError: unknown;
   for (const candidate of candidates(specifier, context)) {
     try {
-      return ownModule(candidate) ?? (await next(candidate, context));
+      return ownModule(candidate) ?? next(candidate, context);
     } catch (error) {
       firstError ??= error;
     }
@@ -71,37 +55,15 @@ export const resolve: ResolveHook = async (specifier, context, next) => {
   throw firstError;
 };
 
-export const load: LoadHook = async (url, context, next) => {
+export const load: LoadHookSync = (url, context, next) => {
   if (!isTypeScript(url)) return next(url, context);
-  return { format: "module", source: (await transform(...compilation(url))).code, shortCircuit: true };
-};
-
-type Hook<Context, Output> = (
-  name: string,
-  context: Context,
-  next: (name: string, context: Context) => Output,
-) => Output;
-
-interface SynchronousHooks {
-  readonly resolve: Hook<ResolveHookContext, ResolveFnOutput>;
-  readonly load: Hook<LoadHookContext, LoadFnOutput>;
-}
-
-/** The same hooks for `module.registerHooks`. */
-export const synchronousHooks: SynchronousHooks = {
-  resolve(specifier, context, next) {
-    let firstError: unknown;
-    for (const candidate of candidates(specifier, context)) {
-      try {
-        return ownModule(candidate) ?? next(candidate, context);
-      } catch (error) {
-        firstError ??= error;
-      }
-    }
-    throw firstError;
-  },
-  load(url, context, next) {
-    if (!isTypeScript(url)) return next(url, context);
-    return { format: "module", source: transformSync(...compilation(url)).code, shortCircuit: true };
-  },
+  const sourcefile = fileURLToPath(url);
+  const { code } = transformSync(readFileSync(sourcefile, "utf8"), {
+    loader: url.endsWith("x") ? "tsx" : "ts",
+    format: "esm",
+    target: "node26",
+    sourcefile,
+    sourcemap: "inline",
+  });
+  return { format: "module", source: code, shortCircuit: true };
 };
