@@ -17,6 +17,15 @@ describe("websockets", () => {
     expect(transport.addresses().some((address) => address.includes(`/tcp/${port}`))).toBe(true);
   });
 
+  it("the log says why a websocket could not be opened", async () => {
+    const [own = 0, closed = 0] = await reservePorts(2);
+    const cluster = await clusterOf([own, closed]);
+    const addresses = [`/ip4/127.0.0.1/tcp/${closed}/ws`];
+    const replicas = cluster.replicas.map((replica, index) => (index === 1 ? { ...replica, addresses } : replica));
+    const { log } = await net.replica({ ...cluster, replicas }, 0);
+    await log.untilLine(/cannot reach replica 1: .*ECONNREFUSED/);
+  });
+
   it("a connection that never asks for a websocket is closed, and an older websocket stays", async () => {
     const [port = 0] = await reservePorts(1);
     const listen = [`/ip4/127.0.0.1/tcp/${port}/ws`];

@@ -45,12 +45,13 @@ export async function createNode(options: NodeOptions): Promise<Libp2p> {
     inboundSocketInactivityTimeout: inactivityMs,
     outboundSocketInactivityTimeout: inactivityMs,
   });
+  const websocket = bounded(webSockets({ inboundHandshakeTimeout: limits.dialMs }), limits);
   const node = await createLibp2p({
     privateKey: options.privateKey,
     addresses: { listen: [...options.listen] },
     transports: [
       ...(tcp === undefined ? [] : [noting(withSocketsClosed(tcp, options.onMisbehaviour), refused)]),
-      noting(withSocketsClosed(bounded(webSockets(), limits), options.onMisbehaviour), refused),
+      noting(withSocketsClosed(websocket, options.onMisbehaviour), refused),
     ],
     connectionEncrypters: [joined(noise({ crypto: noiseCrypto }))],
     streamMuxers: [guarded(yamux({ maxInboundStreams: streams, maxOutboundStreams: streams }), options.onMisbehaviour)],

@@ -1,6 +1,6 @@
 /**
- * Bounds libp2p's websocket transport. By itself, its listener accepts any number of connections, waits for ever for
- * their requests, buffers messages of 100 MiB, and leaves errors without a listener, which ends the process.
+ * Bounds libp2p's websocket transport. By itself, its listener accepts any number of connections, buffers messages of
+ * 100 MiB, and leaves errors without a listener, which ends the process.
  */
 import type { Server, Socket } from "node:net";
 import type { AbortOptions, Listener, Transport } from "@libp2p/interface";
@@ -31,33 +31,28 @@ interface WebSocketListener extends Listener {
   onWsServerConnection(websocket: InboundWebSocket, request: { readonly socket: Socket }): void;
 }
 
-function boundListener(listener: WebSocketListener, { dialMs, pendingConnectionsMax }: NetworkLimits): Listener {
+function boundListener(listener: WebSocketListener, { pendingConnectionsMax }: NetworkLimits): Listener {
   /** The connections that are no websockets yet, oldest first. libp2p counts only the others. */
-  const waiting = new Map<Socket, NodeJS.Timeout>();
-  const forget = (socket: Socket): void => {
-    clearTimeout(waiting.get(socket));
-    waiting.delete(socket);
-  };
+  const waiting = new Set<Socket>();
   listener.wsServer.options.maxPayload = WEBSOCKET_MESSAGE_BYTES_MAX;
   // A failure to accept one connection leaves the port open. `listen` reports its own errors.
   listener.server.on("error", ignore);
   listener.server.on("connection", (socket) => {
-    const [oldest] = waiting.keys();
-    if (oldest !== undefined && waiting.size >= pendingConnectionsMax) forget(oldest.destroy());
-    const timer = setTimeout(() => socket.destroy(), dialMs);
-    waiting.set(socket, timer);
-    socket.once("close", () => forget(socket));
+    const [oldest] = waiting;
+    if (oldest !== undefined && waiting.size >= pendingConnectionsMax) waiting.delete(oldest.destroy());
+    waiting.add(socket);
+    socket.once("close", () => waiting.delete(socket));
   });
   const accept = listener.onWsServerConnection.bind(listener);
   listener.onWsServerConnection = (websocket, request) => {
-    forget(request.socket);
+    waiting.delete(request.socket);
     // Any visitor can cause an error, with a frame that the websocket protocol forbids.
     websocket.on("error", () => websocket.terminate());
     accept(websocket, request);
   };
   const close = listener.close.bind(listener);
   listener.close = () => {
-    for (const socket of waiting.keys()) socket.destroy();
+    for (const socket of waiting) socket.destroy();
     return close();
   };
   return listener;
@@ -81,7 +76,9 @@ function closeLateWebSockets(transport: Transport & { [CONNECT]?: Connect }): vo
           websocket.addEventListener("error", ignore);
           if (signal?.aborted === true) endWebSocket(websocket);
           else resolve(websocket);
-        }, reject)
+        })
+        // The transport's own error only says that it could not connect. The cause says why.
+        .catch((error: Error) => reject(error.cause ?? error))
         .finally(() => signal?.removeEventListener("abort", abort));
     });
 }
