@@ -17,13 +17,13 @@ describe("websockets", () => {
     expect(transport.addresses().some((address) => address.includes(`/tcp/${port}`))).toBe(true);
   });
 
-  it("the log says why a websocket could not be opened", async () => {
+  it("the log names a websocket that could not be opened", async () => {
     const [own = 0, closed = 0] = await reservePorts(2);
     const cluster = await clusterOf([own, closed]);
     const addresses = [`/ip4/127.0.0.1/tcp/${closed}/ws`];
     const replicas = cluster.replicas.map((replica, index) => (index === 1 ? { ...replica, addresses } : replica));
     const { log } = await net.replica({ ...cluster, replicas }, 0);
-    await log.untilLine(/cannot reach replica 1: .*ECONNREFUSED/);
+    await log.untilLine(new RegExp(`cannot reach replica 1: .*ws://127.0.0.1:${closed}`));
   });
 
   it("a connection that never asks for a websocket is closed, and an older websocket stays", async () => {

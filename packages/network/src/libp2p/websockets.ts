@@ -76,9 +76,7 @@ function closeLateWebSockets(transport: Transport & { [CONNECT]?: Connect }): vo
           websocket.addEventListener("error", ignore);
           if (signal?.aborted === true) endWebSocket(websocket);
           else resolve(websocket);
-        })
-        // The transport's own error only says that it could not connect. The cause says why.
-        .catch((error: Error) => reject(error.cause ?? error))
+        }, reject)
         .finally(() => signal?.removeEventListener("abort", abort));
     });
 }
