@@ -2,8 +2,7 @@
 import { AppRejection, declareTypes, defineApplication, defineStateMachine, defineTable, toHex } from "@narses/core";
 import { describe, expect, expectTypeOf, onTestFinished, test, vi } from "vitest";
 import * as z from "zod";
-import { simulate } from "../src/index.ts";
-import { assertSimulation, createTestBench, testKey } from "../src/index.ts";
+import { assertSimulation, createTestBench, simulate, testKey } from "../src/index.ts";
 
 const notes = defineTable<{ owner: string; text?: string | undefined; size?: bigint }>("note/");
 const app = defineApplication({

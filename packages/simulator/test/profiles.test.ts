@@ -3,9 +3,8 @@ import { defineStateMachine, switchesOf } from "@narses/core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Random } from "../src/base/random.ts";
 import { policyId } from "../src/coverage/catalogue.ts";
-import { planRun, simulate, simulateEngine, type AppOptions } from "../src/index.ts";
+import { assertSimulation, createTestBench, planRun, simulate, simulateEngine, type AppOptions } from "../src/index.ts";
 import { drawNextParameters } from "../src/options.ts";
-import { assertSimulation, createTestBench } from "../src/index.ts";
 
 const app = defineStateMachine({
   apply({ keys = 0, units = 0, later }: { keys?: number; units?: number; later?: number }, context) {
