@@ -66,7 +66,7 @@ export async function loadCounted(path: string, steps: Steps): Promise<unknown> 
     write: false,
     platform: "node",
     format: "cjs",
-    target: "node20",
+    target: "node26",
     conditions: ["@narses/source"],
     external: ["classic-level", "sodium-native", "esbuild", "@opentelemetry/*"],
     define: { "import.meta.url": JSON.stringify(pathToFileURL(path)) },

@@ -1,6 +1,7 @@
 /** Imports the module that `--app` names, and finds the state machine among its exports. */
 import { existsSync, realpathSync } from "node:fs";
-import { registerHooks } from "node:module";
+// An older Node would fail on a named import before it could be refused.
+import nodeModule from "node:module";
 import { dirname, resolve } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
@@ -24,7 +25,8 @@ export const appPath = (path: string): string => resolve(userDirectory(), path);
 let typeScriptHooks: Promise<unknown> | undefined;
 
 /** The hooks load esbuild, which an application in JavaScript does not need. */
-const useTypeScriptHooks = async (): Promise<unknown> => registerHooks(await import("./typescript-hooks.ts"));
+const useTypeScriptHooks = async (): Promise<unknown> =>
+  nodeModule.registerHooks(await import("./typescript-hooks.ts"));
 
 /**
  * Imports the TypeScript or JavaScript module at an absolute path.
