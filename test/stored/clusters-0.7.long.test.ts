@@ -1,5 +1,5 @@
 /** Opens the clusters that release 0.7 stored, and writes to each. The README says what they hold. */
-import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { createKeyFile, follow, loadRules } from "narses";
 import { beforeAll, expect, test } from "vitest";
@@ -16,6 +16,9 @@ beforeAll(reserveStoredPorts, 0);
 
 const PAYER = "DE85100000010000000001";
 const PAYEE = "DE23100000020000000001";
+const PLAN = "a1d568a3d9869c800c0d27a336a6d880643a099daa12520f9776dee0a7ec2a30";
+/** The gateway's idempotency keys expire a week after they were stored. */
+const NEXT_DAY = "2027-01-09T12:00:00Z";
 const PERSISTENT_SEQUENTIAL = 2;
 
 test("a ledger with rules 4 pays nothing twice, before or after an upgrade of its rules", async () => {
@@ -53,7 +56,7 @@ test("a ledger that was made strict late keeps its runs of both kinds, and its s
   await ledger("import late/before.csv --batch-id january");
   await ledger("import late/after.csv --batch-id february");
   await expect(ledger("import late/unnamed.csv")).rejects.toThrow("RUN_MISSING");
-  await ledger("import late/unnamed.csv --batch-id march");
+  await expect(ledger("import late/unnamed.csv --batch-id march")).rejects.toThrow("RUN_REPEATED");
   await ledger("transfer firm worker 0.50 EUR --idempotency-key inv-2");
   expect(await ledger("account show worker")).toContain("523.50");
   await ledger("transfer firm worker 1.00 EUR");
@@ -86,11 +89,8 @@ test("the recommended ledger keeps its proofs, its replaced key, its run and its
   expect(await balance()).toContain("975.50");
 
   for (const party of ["birch", "cobalt"])
-    await sample.run(
-      `narses-ledger cluster approve a1d568a3 --home bank/${party} --client-key bank/${party}/admin.key`,
-    );
-  await acme("cluster show --save next.json");
-  const next: unknown = JSON.parse(readFileSync(join(sample.directory, "next.json"), "utf8"));
+    await sample.run(`narses-ledger cluster approve ${PLAN} --home bank/${party} --client-key bank/${party}/admin.key`);
+  const next = await sample.json("narses-ledger cluster show --dir bank/acme");
   expect(next).toMatchObject({ epoch: 1, parameters: { sessionsMax: 5000 } });
   await acme(`${transfer} --key bank/pay-2.key`);
   expect(await balance()).toContain("975.00");
@@ -125,6 +125,7 @@ test("a Multi-Paxos cluster keeps its total and its receipt", async () => {
 test("a Raft cluster keeps its total, its receipt, its gateway's idempotency keys and its mirror", async () => {
   const sample = new Sample("0.7");
   const path = (name: string): string => join(sample.directory, name);
+  sample.setClock(NEXT_DAY);
   await sample.run("narses verify receipt raft.receipt --dir raft");
   await sample.startReplicas("narses start --app store-rules", "raft");
 

@@ -1,6 +1,6 @@
 /** Unpacks the clusters that a release stored, and runs today's programs on them until the current test ends. */
 import { execFileSync } from "node:child_process";
-import { readdirSync } from "node:fs";
+import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -16,14 +16,22 @@ function argumentsOf(command: string): readonly string[] {
 
 export class Sample {
   readonly directory = temporaryDirectory();
+  readonly #nodeFlags: string[] = [];
 
   constructor(release: string) {
     execFileSync("tar", ["xJf", at(`clusters-${release}.tar.xz`), "-C", this.directory]);
   }
 
+  /** Lets the clock of every later program run on from this time, for stored things that expire. */
+  setClock(time: string): void {
+    const path = join(this.directory, "clock.cjs");
+    writeFileSync(path, `const now = Date.now; Date.now = () => now() + ${Date.parse(time) - Date.now()};`);
+    this.#nodeFlags.push("--require", path);
+  }
+
   /** Runs a command and returns its output. It throws if the command fails. */
   run(command: string): Promise<string> {
-    return run(process.execPath, argumentsOf(command), { cwd: this.directory });
+    return run(process.execPath, [...this.#nodeFlags, ...argumentsOf(command)], { cwd: this.directory });
   }
 
   async json(command: string): Promise<unknown> {
@@ -32,7 +40,9 @@ export class Sample {
 
   /** Starts a server, and waits until it is ready. */
   async start(command: string): Promise<Child> {
-    const child = new Child(process.execPath, argumentsOf(command), { cwd: this.directory }).logOnFailure();
+    const child = new Child(process.execPath, [...this.#nodeFlags, ...argumentsOf(command)], {
+      cwd: this.directory,
+    }).logOnFailure();
     await child.printed(/^ready /m);
     return child;
   }
