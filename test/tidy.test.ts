@@ -122,7 +122,6 @@ const RUNTIME_LAYERS = [
   "forks",
   "replies",
   "access",
-  "old-clients",
   "shares",
   "intake",
   "loop",

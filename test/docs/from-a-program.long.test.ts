@@ -13,7 +13,6 @@ import {
   verifySnapshot,
 } from "narses/admin";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { ConnectedClient } from "@narses/client";
 import { app } from "../../apps/docs/examples/auction/app.ts";
 import { Site } from "../../packages/cli/test/site.ts";
 import { until } from "../support/wait.ts";
@@ -142,20 +141,4 @@ test("a program saves and restores a snapshot, and notices the loss of the quoru
   expect(await clusterHealth(client)).toMatchObject({ healthy: false, ordering: false });
   rmSync("cluster/replica-3/data", { recursive: true });
   expect(await restoreHome("cluster/replica-3", "snapshot")).toMatchObject({ stateRoot });
-});
-
-test("a replica that denies support for expiry removes it from the command's plan, but not from a program's", async () => {
-  await using client = await connect(files);
-  const truthful = client.call.bind(client);
-  const spy = vi.spyOn(ConnectedClient.prototype, "call").mockImplementation(async (replica, method, ...rest) => {
-    const answer = await truthful(replica, method, ...rest);
-    if (replica !== 1 || method !== "status") return answer;
-    const status = answer as { readonly features: readonly string[] };
-    return { ...status, features: status.features.filter((name) => name !== "plan-expiry") };
-  });
-  onTestFinished(() => spy.mockRestore());
-  await until(() => client.status().missing.length === 0);
-  await expect(planChange(client, {})).rejects.toMatchObject({ code: "PROGRAM_OLD", data: { replicas: [1] } });
-  expect(await planChange(client, {}, { without: [1] })).toHaveProperty("quorum.missing", [1]);
-  expect(await site.ok("cluster plan @plan --dir @cluster")).toHaveProperty("expires", "never");
 });

@@ -5,6 +5,7 @@ import { connect, defineStateMachine, follow, silentLogger as logger, startRepli
 import { openConnection, startGateway } from "narses/cli";
 import { connectGateway } from "narses/client";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { openCaller } from "../../packages/admin/src/cluster/caller.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { reservePorts } from "../support/ports.ts";
 import { eventually } from "../support/wait.ts";
@@ -81,6 +82,13 @@ test("clients follow a new parameter for replicas, and stop at a critical one wi
     expect(verdict).toEqual({ ready: false, reason: expect.stringContaining("criticalQuorums") });
   });
   expect((await admin.submit(0)).result).toBe(3);
+
+  // This program ignores the new epoch, so only the replica can keep the data from it.
+  const caller = closedLater(await openCaller(client.epochs, 1 << 20));
+  const call = (method: string, params: object) =>
+    caller.call(0, method, params, 100_000, new AbortController().signal);
+  expect(await call("session", { client: client.id })).toMatchObject({ value: { epoch: 2 } });
+  expect(await call("block", { seq: 1 })).toMatchObject({ code: "CLIENT_OUTDATED" });
 }, 600_000);
 
 test("a cluster that was founded with a new parameter serves a client, but a replica and a mirror refuse it", async () => {

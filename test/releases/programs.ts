@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
-import type { AppClient } from "narses";
+import type { AppClient, startReplica } from "narses";
 import { COMMITS, type OldRelease } from "./history.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
@@ -50,7 +50,7 @@ import { createClientTransport } from "./packages/network/src/index.ts";
 export async function open(text) {
   const cluster = parseClusterFile(text);
   const transport = createClientTransport({ cluster, clusterId: clusterIdOf(cluster) });
-  return connect({ cluster, transport, key: signingKeyFromSeed(generateSeed()), timeouts: { connectMs: 60000 } });
+  return connect({ cluster, transport, key: signingKeyFromSeed(generateSeed()), timeouts: { connectMs: 10000 } });
 }`;
 
 export type Open = (clusterFileText: string) => Promise<AppClient>;
@@ -75,6 +75,12 @@ export async function clientOf(release: OldRelease, folder: string): Promise<Ope
   return (await bundle(CLIENT, tree, join(folder, "client.mjs"), [OWN_CLUSTER])).open;
 }
 
+export async function replicaOf(release: OldRelease, folder: string): Promise<typeof startReplica> {
+  const tree = install(release, folder);
+  const entry = 'export { startReplica } from "./packages/narses/src/index.ts";';
+  return (await bundle(entry, tree, join(folder, "replica.mjs"), [OWN_CLUSTER])).startReplica;
+}
+
 const LEDGER_CLIENTS = `
 import { createLedger } from "./apps/ledger/src/state-machine/machine.ts";
 import { hasher } from "./packages/crypto/src/index.ts";
@@ -97,7 +103,7 @@ export function laterRelease(folder: string) {
   const invent: Plugin = {
     name: "invent",
     setup: (context) =>
-      context.onLoad({ filter: /core.src.*\bswitches\.ts$/ }, ({ path }) => ({
+      context.onLoad({ filter: /core.src.*\b(?:switches|releases)\.ts$/ }, ({ path }) => ({
         loader: "ts",
         contents: readFileSync(path, "utf8")
           .replace("] as const;", ', "9.9"] as const;')

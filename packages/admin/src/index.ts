@@ -16,7 +16,6 @@ export { openAsker, type ReadyAnswer } from "./change/ask-ready.ts";
 export { expiryText } from "./change/expiry.ts";
 export { idOf } from "./change/mailboxes.ts";
 export { readMerged } from "./change/merge.ts";
-export { PLAN_EXPIRY } from "./change/needed-features.ts";
 export { GOAL_FIELDS, type Goal } from "./change/next-config.ts";
 export {
   approvalsOfSteps,
@@ -29,7 +28,6 @@ export {
 export { readPlan, signatureList, writePlan, type Plan } from "./change/plan-file.ts";
 export { planChange } from "./change/plan.ts";
 export { quorumText } from "./change/quorum-check.ts";
-export { silencingWarnings } from "./change/shared-views.ts";
 export { describePlan, reviewPlan, signPlan } from "./change/sign.ts";
 export { withdrawSignature } from "./change/withdraw.ts";
 export { clusterHealth } from "./cluster/ask-health.ts";
@@ -46,7 +44,6 @@ export {
 export { historyWarnings, lackText, missingBlocksOf } from "./cluster/history.ts";
 export { limitsIn, limitsText, limitWarnings } from "./cluster/limit-use.ts";
 export { bringsReplica, confirmedNotices, noticeLines, noticesOf } from "./cluster/notices.ts";
-export { refuseOldPrograms } from "./cluster/old-programs.ts";
 export {
   collectReports,
   replicaState,
@@ -69,4 +66,3 @@ export {
   type Difference,
 } from "./upgrade/differences.ts";
 export { isUpgrade, observedWarnings, statedWarnings } from "./upgrade/warnings.ts";
-export { leftBehindWarnings, oldClientsIn } from "./cluster/old-clients.ts";

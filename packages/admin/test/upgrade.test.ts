@@ -95,11 +95,8 @@ describe("the warnings", () => {
   const reportsOf = (...claims: readonly (Partial<ReplicaState> | undefined)[]) =>
     claims.map((status, replica) => ({ replica, status }) as ReplicaReport);
 
-  test("name old releases only in the step that shuts them out", () => {
-    expect(statedWarnings({ current, next }).join()).toContain("release 0.5");
-    expect(statedWarnings({ current: clusterOf("0.3", { executionVersion: 2 }), next }).join()).not.toContain(
-      "release",
-    );
+  test("are absent from a step that switches nothing on", () => {
+    expect(statedWarnings({ current, next })).not.toEqual([]);
     expect(statedWarnings({ current: next, next })).toEqual([]);
   });
 

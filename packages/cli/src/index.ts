@@ -31,7 +31,6 @@ export {
 export { bar, count, fields, plural, seconds, shortHash, table, type Column } from "./table.ts";
 export { openConnection, withConnection, type Connection, type Opening } from "./connection.ts";
 export { readCluster, requireHome } from "./locations.ts";
-export { fetchBlock, fetchBlocks, refuseOldPrograms } from "./former-errors.ts";
 export {
   collectReports,
   replicaState,
@@ -102,8 +101,5 @@ export { registerWal } from "./commands/wal.ts";
 export { registerWhy } from "./commands/why.ts";
 export { Command, InvalidArgumentError, Option } from "./commander.ts";
 
-// Release 0.2 exported these names.
-export { codecOf, fetchHead, openReplay, type Head, type Replay } from "@narses/mirror";
-export type { CommandContext as Shell, OpenContext as OpenShell } from "./context.ts";
 export { settingsOf } from "./parameter-settings.ts";
 export { inShell, parseJson } from "./json-argument.ts";

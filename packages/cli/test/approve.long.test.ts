@@ -3,7 +3,7 @@ import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "no
 import { approvePlan, clusterHealth, describePlan, fetchPlan, loadKey, planChange, readPlan } from "@narses/admin";
 import { loadCluster, startReplica, type ReplicaOptions, type RunningReplica } from "@narses/host";
 import { loadRules } from "@narses/rules";
-import { CallError, silentLogger } from "@narses/runtime";
+import { silentLogger } from "@narses/runtime";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { eventually, until } from "../../../test/support/wait.ts";
@@ -223,25 +223,6 @@ describe("a replica that lies about its mailbox", () => {
     const [{ next }] = await readPlan(site.path(real.file.slice(1)));
     expect(running.get("birch")?.cluster).toMatchObject({ f: 1, parameters: next.parameters });
   });
-});
-
-test("replicas without a mailbox are named if they keep a quorum from storing the plan", async () => {
-  const [{ file }, epoch] = [await plan("acme"), epochOf("acme") + 1];
-  const age = (party: string) => {
-    const mailbox = mailboxOf(party);
-    mailbox.fetch = mailbox.post = () => {
-      throw new CallError("METHOD_UNKNOWN", "there is no such method");
-    };
-  };
-  age("delta");
-  expect(await outcomeOf(file, "acme")).toBe("waiting");
-  age("cobalt");
-  const refusal = /Nothing was signed. Upgrade replica 2, 3, or pass the plan's file/;
-  await site.expectOutput(`cluster approve ${file} --home @birch`, 3, refusal);
-  expect(await waitingAt("birch")).toMatchObject([{ signed: { length: 1 } }]);
-  await site.ok(`cluster sign ${file} --home @birch`);
-  expect(await outcomeOf(file, "cobalt")).toBe("applied");
-  await settled(epoch);
 });
 
 test("a plan's text stays text on the terminal, and a short ID is refused", async () => {

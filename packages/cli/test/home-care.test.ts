@@ -65,21 +65,6 @@ test("start leaves no listener behind that would hide the rejections of its proc
   expect(process.listeners("unhandledRejection")).toEqual(listeners);
 });
 
-test("the data keeps the format of release 0.3 until a new parameter is switched on", async () => {
-  const format = () => readFileSync(inHome("data/superblock")).readUInt32BE(4);
-  rmSync(site.path("old"), { recursive: true });
-  vi.stubEnv("NARSES_PROFILE", "0.3");
-  await site.createCluster({ replicas: 1 }).finally(() => vi.unstubAllEnvs());
-  await site.submit("old", 8);
-  await site.stable(8);
-  await site.stop();
-  await site.start(HOME);
-  expect(format()).toBe(1);
-  await site.change("old", "--set workMax=250000", [`${HOME}/replica.key`]);
-  await site.stop();
-  expect(format()).toBe(2);
-});
-
 test("a replica survives SIGHUP, and logs to a new file after a rotation", async () => {
   const child = new Child(process.execPath, [
     PROGRAM,

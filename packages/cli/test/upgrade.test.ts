@@ -37,17 +37,16 @@ test("one plan adopts what `status` lists, warns an offline signer too, and leav
   expect(existsSync(site.path("again.json"))).toBe(true);
 });
 
-test("a replica that denies a feature can neither weaken the plan nor block it for good", async () => {
+test("a replica that claims an older release can neither weaken the plan nor block it for good", async () => {
   await site.createCluster();
   const { next } = await site.ok("cluster plan @honest.json --upgrade --dir @old");
   const ask = Reflect.get(ConnectedClient.prototype, "call");
-  let denied = "";
   vi.spyOn(ConnectedClient.prototype, "call").mockImplementation(async function (this: ConnectedClient, ...args) {
-    const answer = (await ask.apply(this, args)) as { features: string[] };
+    const answer = (await ask.apply(this, args)) as object;
     if (args[0] !== 3 || args[1] !== "status") return answer;
-    return { ...answer, features: answer.features.filter((feature) => feature !== denied) };
+    return { ...answer, release: "0.7.0" };
   });
-  for (denied of ["plan-expiry", "work-budget"]) await site.expectOutput(PLAN, 3, /replica 3 .*PROGRAM_OLD/);
+  await site.expectOutput(PLAN, 3, /replica 3 .*PROGRAM_OLD/);
   expect(await site.ok(`${PLAN} --without 3`)).toHaveProperty("next", next);
 });
 

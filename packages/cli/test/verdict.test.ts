@@ -21,6 +21,8 @@ const WORKING: ReplicaState = {
   lastTransfer: undefined,
   prunedSeq: undefined,
   appVersion: 1,
+  features: [],
+  release: "0.8.0",
   voters: [0, 1, 2, 3],
 };
 

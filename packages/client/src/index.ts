@@ -65,7 +65,6 @@ export {
   configTextOf,
   decodeNextEpoch,
   encodeNextEpoch,
-  expiryNoteOf,
   judgeChange,
   lastSlotFor,
   parseAbandonment,

@@ -36,7 +36,7 @@ async function openWith(
     return {
       ok: true,
       value: {
-        ...(response.epoch !== undefined && { epoch: response.epoch }),
+        epoch: response.epoch ?? 0,
         seq: response.seq,
         since: response.since ?? response.seq,
         digest: hasher.sha256(result),
@@ -263,10 +263,18 @@ function isLinearizable({ values, steps }: History, valueOnly: boolean): boolean
         const seq = at[id] ?? 0;
         let since = seq;
         while (since > 0 && valueAt(since - 1) === valueAt(seq)) since--;
-        return { from: replicaId(id), seq, since, digest: String(valueAt(seq)), result: bodies[valueAt(seq)] };
+        return {
+          from: replicaId(id),
+          epoch: 0,
+          seq,
+          since,
+          digest: String(valueAt(seq)),
+          result: bodies[valueAt(seq)],
+        };
       });
     votes.push({
       from: replicaId(3),
+      epoch: 0,
       since: 0,
       seq: step.forgedSeq,
       digest: String(step.forgedValue),

@@ -302,15 +302,8 @@ export {
 export { claimsOf, compactContents, reportOf, type Reporting } from "./protocol/report.ts";
 export { HELD_ENTRY_BYTES, ownBytes, ownText } from "./values/held.ts";
 export { parametersOf, profileNamed, switchesOf, WINDOW, type Profile } from "./config/profiles.ts";
-export {
-  isAfter,
-  isSwitchedOn,
-  RELEASES,
-  SWITCHES,
-  type Release,
-  type Switch,
-  type SwitchName,
-} from "./config/switches.ts";
+export { isSwitchedOn, SWITCHES, type Switch, type SwitchName } from "./config/switches.ts";
+export { isAfter, OLDEST_PEER, RELEASE, RELEASES, type Release } from "./config/releases.ts";
 export { adviceOn } from "./application/work-advice.ts";
 export { IF_NEWER } from "./config/config-invalid.ts";
 export {
@@ -329,5 +322,5 @@ export { highest } from "./values/highest.ts";
 export { acceptsPriorityRequests, hasVersion2 } from "./config/execution-version.ts";
 export { START_OVER } from "./errors/start-over.ts";
 export { SourcePace } from "./protocol/source-pace.ts";
-export { releaseNeededBy, requireKnownParameters, skippableIn, typoHint } from "./config/compatibility.ts";
+export { requireKnownParameters, skippableIn, typoHint } from "./config/compatibility.ts";
 export type { Sketch, SketchHost, SketchMessage } from "./ports/sketch.ts";

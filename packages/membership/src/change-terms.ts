@@ -9,7 +9,6 @@ import { sha256 } from "@narses/crypto";
 
 const EXPIRY = /^expires at (0|[1-9]\d{0,14}): /;
 const AFTER = /^after ([0-9a-f]{64}): /;
-const EXPIRY_NOTE = /^unchanged; plan ([0-9a-f]{64}) expires at (0|[1-9]\d{0,14})$/;
 const WITHDRAWAL = /^withdrawal for epoch (0|[1-9]\d{0,9}) of ([0-9a-f]{64})(?:, which expires at (0|[1-9]\d{0,14}))?$/;
 
 /** The contents of a reconfiguration's signed text. */
@@ -63,23 +62,6 @@ export interface ChangeId {
 export function changeIdOf(change: ClusterChange): ChangeId {
   const { config, expiresAtMs } = termsOf(change);
   return { digest: toHex(sha256(new TextEncoder().encode(config))), expiresAtMs };
-}
-
-/**
- * Returns the note by which a plan file repeats its expiry inside its configuration, or undefined without an expiry.
- * Programs of release 0.2 pass only that configuration to `changeTo`. The note takes the place of `genesis`, which every
- * release parses and no reconfiguration contains. It names the digest, so that it applies to no other configuration.
- */
-export function expiryNoteOf(change: ClusterChange): string | undefined {
-  const { digest, expiresAtMs } = changeIdOf(change);
-  return expiresAtMs === undefined ? undefined : `unchanged; plan ${digest} expires at ${expiresAtMs}`;
-}
-
-/** Adds the expiry of a note that `expiryNoteOf` wrote for this change. Any other value leaves the change as it is. */
-export function withNotedExpiry(change: ClusterChange, note: unknown): ClusterChange {
-  const noted = typeof note === "string" ? EXPIRY_NOTE.exec(note) : null;
-  if (noted === null || noted[1] !== changeIdOf(change).digest) return change;
-  return withExpiry(change, Number(noted[2]));
 }
 
 /** Identifies the reconfiguration from which an approver withdraws its signature. */

@@ -20,7 +20,7 @@ import {
 import { verifyingKey } from "@narses/crypto";
 import { canonicalJson, DOMAIN } from "@narses/wire";
 import { parseClusterFile } from "./cluster-file.ts";
-import { changeIdOf, termsOf, withNotedExpiry, type ClusterChange } from "./change-terms.ts";
+import { changeIdOf, termsOf, type ClusterChange } from "./change-terms.ts";
 
 /** The reason why a reconfiguration is refused. */
 export type ChangeProblem =
@@ -55,7 +55,7 @@ export const configTextOf = ({ genesis: _genesis, moved: _moved, links: _links, 
  * const signed = signChange(client.epochs.clusterId, unsigned, adminKey);
  */
 export function changeTo(next: ClusterConfig, signatures: ClusterChange["signatures"] = []): ClusterChange {
-  return withNotedExpiry({ config: configTextOf(next), signatures }, next.genesis);
+  return { config: configTextOf(next), signatures };
 }
 
 /** Returns the digest by which `withPredecessor` names a configuration. */

@@ -46,7 +46,6 @@ export {
   readTokens,
   receiptText,
   refusalOf,
-  refuseOldPrograms,
   registerArchive,
   registerCluster,
   registerDeploy,

@@ -223,6 +223,10 @@ describe("the handshake frame", () => {
     expect(problem({ clusterId: foreign, epoch: 4 })).toMatch(/epoch is 4, expected 0/);
     expect(problem({ signatureSuite: "other" })).toMatch(/signature suite is other/);
     expect(problem({ replica: 1 })).toMatch(/replica id is 1, expected 2/);
+    for (const instance of ["11".repeat(16), `72656c2f0006${"11".repeat(10)}`])
+      expect(problem({ instance })).toMatch(/a release of Narses before 0\.7/);
+    for (const release of ["0007", "0100"])
+      expect(problem({ instance: `72656c2f${release}${"11".repeat(10)}` })).toBeUndefined();
     expect(problem({ role: "client" })).toMatch(/role is client/);
   });
 });

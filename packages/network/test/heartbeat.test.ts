@@ -1,14 +1,7 @@
 /** Tests heartbeats, which carry the time and the warning that a key is used twice. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  decodeHeartbeat,
-  encodeHeartbeat,
-  HEARTBEAT_BYTES_MAX,
-  isHeartbeat,
-  newInstance,
-  takesHeartbeats,
-} from "../src/framing/heartbeat.ts";
+import { decodeHeartbeat, encodeHeartbeat, HEARTBEAT_BYTES_MAX, isHeartbeat } from "../src/framing/heartbeat.ts";
 import { COPY_GONE_MS, Instances } from "../src/replica/instances.ts";
 import { PeerHeartbeats } from "../src/replica/peer-heartbeats.ts";
 import { REPLICA_PROTOCOL } from "../src/index.ts";
@@ -37,12 +30,6 @@ describe("a heartbeat", () => {
         (bytes) => decodeHeartbeat(bytes),
       ),
     ).toEqual([undefined, undefined, undefined]);
-  });
-
-  it("is announced by a mark in the instance id, which keeps its length and stays unique", () => {
-    expect(newInstance()).toMatch(/^[0-9a-f]{32}$/);
-    expect(newInstance()).not.toBe(newInstance());
-    expect([newInstance(), "11".repeat(16)].map(takesHeartbeats)).toEqual([true, false]);
   });
 
   it("that was delayed by a pause of this process does not distort the clock offset", () => {
@@ -89,20 +76,6 @@ describe("a replica", () => {
       copied: false,
       saysCopied: false,
     });
-  });
-
-  it("of release 0.1 gets only empty heartbeats, because it would drop the connection otherwise", async () => {
-    const cluster = await clusterOf(await reservePorts(2));
-    await net.replica(cluster, 0, { limits });
-    const { stream } = await net.raw(cluster, 0, seedOf(1), REPLICA_PROTOCOL);
-    let bytes = new Uint8Array(0);
-    stream.addEventListener("message", ({ data }) => {
-      bytes = Uint8Array.of(...bytes, ...data.subarray());
-    });
-    const hello = framedHello("replica", 1);
-    stream.send(hello);
-    await expect.poll(() => bytes.length, { timeout: 50_000 }).toBeGreaterThanOrEqual(hello.length + 8);
-    expect([...bytes.subarray(hello.length)].every((byte) => byte === 0)).toBe(true);
   });
 
   it("that sends false heartbeats stays connected, and causes no warning or error in the log", async () => {

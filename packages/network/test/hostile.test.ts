@@ -10,7 +10,7 @@ import { CLIENT_PROTOCOL, REPLICA_PROTOCOL } from "../src/index.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { clusterOf, seedOf } from "./cluster.ts";
 import { id, numbered } from "./frames.ts";
-import { closed, fixture, framed, framedHello, helloFrom, received, strangerSeed } from "./real.ts";
+import { closed, fixture, framed, framedHello, helloFrom, instanceOf, received, strangerSeed } from "./real.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 
 const net = fixture();
@@ -148,7 +148,7 @@ describe("a hostile peer", () => {
     await probe.until("a frame", () => probe.frames.length === 1);
     const second = await net.raw(cluster, 0, seedOf(1), REPLICA_PROTOCOL);
     const replaced = closed(first.connection);
-    second.stream.send(framedHello("replica", 1, { instance: "22".repeat(16) }));
+    second.stream.send(framedHello("replica", 1, { instance: instanceOf("22") }));
     await replaced;
     await log.untilLine(/replica 1 closed its connection: replaced by a newer connection/);
     second.stream.send(framed(numbered(2)));
@@ -167,7 +167,7 @@ describe("a hostile peer", () => {
     const show = async (instance: string): Promise<void> => {
       const { stream } = await net.raw(cluster, 0, seedOf(1), REPLICA_PROTOCOL);
       const answered = received(stream, 4);
-      stream.send(framedHello("replica", 1, { instance: instance.repeat(16) }));
+      stream.send(framedHello("replica", 1, { instance: instanceOf(instance) }));
       await answered;
     };
     for (const instance of ["11", "22", "33", "44"]) await show(instance); // restarts

@@ -10,7 +10,7 @@ import { createTransport, peerIdOf, REPLICA_PROTOCOL } from "../src/index.ts";
 import { clusterOf, CLUSTER_ID, seedOf } from "./cluster.ts";
 import { id, numbered, numberOf } from "./frames.ts";
 import { Probe, Watch } from "./probe.ts";
-import { closed, fixture, framedHello, strangerSeed } from "./real.ts";
+import { closed, fixture, framedHello, instanceOf, strangerSeed } from "./real.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 
 const net = fixture();
@@ -194,7 +194,7 @@ describe("a peer that shook hands", () => {
     const cluster = await clusterOf(await reservePorts(2));
     const links: { stream: Stream; gone: Promise<string> }[] = [];
     const watch = new Watch();
-    let instance = "11".repeat(16);
+    let instance = instanceOf("11");
     await net.rawReplica(cluster, 1, REPLICA_PROTOCOL, (stream, connection) => {
       links.push({ stream, gone: closed(connection) });
       stream.send(framedHello("replica", 1, { instance }));
@@ -206,7 +206,7 @@ describe("a peer that shook hands", () => {
     before.stream.send(framedHello("replica", 1, { instance }));
     await probe.untilConnected(id(1));
 
-    instance = "22".repeat(16);
+    instance = instanceOf("22");
     const again = await net.raw(cluster, 0, seedOf(1), REPLICA_PROTOCOL);
     again.stream.send(framedHello("replica", 1, { instance }));
     await links[0]?.gone; // TCP had not noticed that the old process is no more
@@ -214,7 +214,7 @@ describe("a peer that shook hands", () => {
     await watch.until("a link to the new process", () => links.length === 2);
     await probe.until("both ways", () => probe.transitions.length === 3);
 
-    instance = "33".repeat(16);
+    instance = instanceOf("33");
     const stale = closed(again.connection);
     links[1]?.stream.abort(new Error("gone")); // the link comes back first this time
     await stale;

@@ -13,6 +13,7 @@ import {
   type TransportOptions,
 } from "../src/index.ts";
 import { encodeHello, type Hello } from "../src/framing/hello.ts";
+import { newInstance } from "../src/framing/instance.ts";
 import { DEFAULT_LIMITS } from "../src/limits.ts";
 import { createNode } from "../src/libp2p/node.ts";
 import { CLUSTER_ID, seedOf } from "./cluster.ts";
@@ -120,13 +121,16 @@ export function fixture(): Fixture {
 
 export const strangerSeed = (n: number): Uint8Array => new Uint8Array(32).fill(0xc0 + n);
 
+/** Returns the instance id of a process of this release. `byte` takes the place of its random bytes. */
+export const instanceOf = (byte: string): string => newInstance().slice(0, 12) + byte.repeat(10);
+
 export const helloFrom = (role: Hello["role"], replica?: number, changes: Partial<Hello> = {}): Hello => ({
   version: 1,
   role,
   clusterId: digest(CLUSTER_ID),
   epoch: 0,
   replica,
-  instance: "11".repeat(16),
+  instance: instanceOf("11"),
   signatureSuite: "ed25519-strict",
   ...changes,
 });

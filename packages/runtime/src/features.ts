@@ -1,10 +1,6 @@
-import { oldestVersionOf, rulesFolderOf, SWITCHES, versionOf, type Application, type Approval } from "@narses/core";
+import { oldestVersionOf, rulesFolderOf, versionOf, type Application, type Approval } from "@narses/core";
 
-/**
- * Features that change how a replica judges an ordered operation. A replica that lacks one would compute another
- * result and diverge. Each replica therefore lists its features in `status`, and the CLI checks them before it orders
- * anything that needs one. Release 0.2 lists none. A released name must never change.
- */
+/** The programs of the oldest peer write no plan unless every replica's status lists these names. Nothing else reads them. */
 const FEATURES: readonly string[] = [
   "plan-expiry",
   "plan-withdrawal",
@@ -12,7 +8,16 @@ const FEATURES: readonly string[] = [
   "plan-steps",
   "rules-files",
   "shared-views",
-  ...SWITCHES.flatMap(({ feature }) => feature ?? []),
+  "events-once",
+  "linear",
+  "checkpoint-roots",
+  "work-budget",
+  "idempotency-keys",
+  "compact-view-change",
+  "page-log",
+  "execution-version-2",
+  "split-pages",
+  "parties",
 ];
 
 /** Adds "may-read" and "party-of" if the state machine has those functions. A cluster that needs one admits no client without it. */

@@ -159,7 +159,7 @@ test("a replica that has pledged neither retries the operation nor pledges to an
 });
 
 test.each([
-  ["runs release 0.3", {}, /replica 3 runs release 0.3.*--override 3$/],
+  ["is not sure", { isSure: false }, /replica 3 may have executed it.*--override 3$/],
   ["forges its pledge", { isSure: true, pledge: new Uint8Array(64) }, /replicas 3 gave no valid pledge.*--override 3$/],
 ])("a replica that %s is named, and only an override does without it", async (_, extra, refusal) => {
   const correct = [0, 1, 2].map((id) => replicaAt(id));

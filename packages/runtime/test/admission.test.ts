@@ -29,9 +29,8 @@ import { PendingBundles } from "../src/intake/pending.ts";
 import { createReader, type Read } from "../src/intake/reader.ts";
 import { createVerifier } from "../src/intake/verify.ts";
 import { apply, clientKey, testCluster, type TestCluster } from "../../execution/test/support/cluster.ts";
-import { FakeConnection, FakeState, noAssembly, recordingLogger } from "./support/fakes.ts";
+import { FakeConnection, FakeState, firstEpochCheck, noAssembly, recordingLogger } from "./support/fakes.ts";
 import type { Halt } from "../src/base/halt.ts";
-import { noOldClients } from "./no-old-clients.ts";
 
 const tools = testCluster(4, { parameters: { sessionWindow: 256, pendingBundlesMax: 100 } });
 const app: StateMachine = { apply: (op) => op };
@@ -89,7 +88,7 @@ function setUp(own: TestCluster = tools, seq = 0): Rig {
   const resent: unknown[] = [];
   const refused: string[] = [];
   const read = createReader({
-    ...noOldClients(),
+    epochCheck: firstEpochCheck(),
     decodeUnderEarlierLimits: () => undefined,
     codec,
     verifier,
@@ -417,7 +416,7 @@ describe("reader", () => {
   test("a decoder that throws causes a rejection and does not stop the replica", () => {
     const rig = setUp();
     const read = createReader({
-      ...noOldClients(),
+      epochCheck: firstEpochCheck(),
       decodeUnderEarlierLimits: () => undefined,
       codec: {
         decodePeer: () => {

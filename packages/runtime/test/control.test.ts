@@ -14,7 +14,6 @@ import { CALL_BUSY_SHARE, CALL_DEBT_MS_MAX, CALL_PARAMS_BYTES_MAX, CALLS_PER_CON
 import { createTimeShare, type TimeShare } from "../src/base/time-share.ts";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
 import { FakeBlocks, FakeConnection, FakeState, recordingLogger } from "./support/fakes.ts";
-import { noOldClients } from "./no-old-clients.ts";
 
 const tools = testCluster(4);
 
@@ -71,7 +70,6 @@ function setUp(options: SetUp = {}): {
   };
   const parts = { ...tools, self: replicaId(0), hasher, verifyingKey };
   const control = createControl({
-    ...noOldClients(),
     handOver: () => null,
     access: new Access(parts, { readers, connections, counters: newCounters() }),
     codec: tools.codec,

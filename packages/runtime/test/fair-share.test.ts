@@ -16,12 +16,11 @@ const requestOf = (bundle: Bundle) => ({ type: "request", bundle }) as Input;
 const clientsIn = (inputs: readonly Input[]) => inputs.map((input) => (input as { bundle: Bundle }).bundle.client);
 
 function machine() {
-  const state = { nowMs: 0, mayHold: true, heavy: [] as Digest[] };
+  const state = { nowMs: 0, heavy: [] as Digest[] };
   const shares = new FairShare({
     parameters: { requestTimeoutTicks: 100 },
     nowMs: () => state.nowMs,
     leads: () => false,
-    mayHold: () => state.mayHold,
     onHeavy: (digest) => state.heavy.push(digest),
   });
   function execute(bundle: Bundle, ms: number): void {
@@ -181,12 +180,6 @@ describe("a held bundle passes", () => {
     const urgent = { type: "request", bundle: held, isUrgent: true } as Input;
     expect(shares.admit(urgent)).toBe(urgent);
     expect(shares.needsTicks()).toBe(false);
-  });
-
-  test("if older replicas would take the wait for a fault", () => {
-    const { state, release } = holding();
-    state.mayHold = false;
-    expect(clientsIn(release())).toEqual(["heavy"]);
   });
 
   test.each(["has executed", "is obsolete"])("never, if it %s in the meantime", (what) => {

@@ -45,8 +45,14 @@ import { PendingBundles } from "../src/intake/pending.ts";
 import { createReader } from "../src/intake/reader.ts";
 import { createVerifier } from "../src/intake/verify.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
-import { FakeConnection, FakeState, FakeTransport, noAssembly, recordingLogger } from "./support/fakes.ts";
-import { noOldClients } from "./no-old-clients.ts";
+import {
+  FakeConnection,
+  FakeState,
+  FakeTransport,
+  firstEpochCheck,
+  noAssembly,
+  recordingLogger,
+} from "./support/fakes.ts";
 import { itemsOf } from "./inbox-items.ts";
 
 const tools = testCluster(4, { parameters: { pendingBundlesMax: 200, sessionsMax: 64 } });
@@ -100,7 +106,7 @@ function rig(): Rig {
     halted: () => undefined,
   });
   const read = createReader({
-    ...noOldClients(),
+    epochCheck: firstEpochCheck(),
     decodeUnderEarlierLimits: () => undefined,
     codec,
     verifier,

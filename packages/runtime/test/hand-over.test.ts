@@ -81,7 +81,6 @@ test.each([
   ["stays after a forged link", [claim(1, [Uint8Array.of(1)]), claim(9)], false],
   ["stays while the members are not in the new epoch", Array(4).fill(refusal("UNAVAILABLE")), false],
   ["leaves when two members hold its blocks, whatever the others say", [claim(1), "garbage", claim(1)], true],
-  ["leaves if all members run release 0.5", Array(4).fill(refusal("METHOD_UNKNOWN")), true],
 ])("a removed replica %s", async (_what, answers, leaves) => {
   const epochs = new Epochs(clusterOf(5));
   epochs.add(await linkOf(epochs.first, 16, { ...clusterOf(4), epoch: epoch(1) }, own(0, 1, 2, 3)));

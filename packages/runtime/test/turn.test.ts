@@ -137,7 +137,6 @@ function rig(
       parameters: config.parameters,
       nowMs: () => 0,
       leads: () => true,
-      mayHold: () => true,
       onHeavy: () => undefined,
     }),
     counters,

@@ -1,5 +1,6 @@
 /** Light clients keep their share beside heavy ones, and nobody else pays for it. `NARSES_E2E=full` runs five seeds. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { FairShare } from "../../runtime/src/shares/fair-share.ts";
 import { FULL } from "../../../test/support/size.ts";
 import type { Fault } from "../src/costs/faults.ts";
 import { HostileKeys, jobOf } from "../src/costs/hostile-keys.ts";
@@ -23,14 +24,12 @@ async function overSeeds(measure: (seed: number) => Promise<number>): Promise<nu
 
 const run = (experiment: Experiment) =>
   measureService({ distances: 5, warmUpSeconds: 2, measuredSeconds: experiment.seconds, ...experiment });
-/** Replicas hold nothing back beside older ones, so this cluster behaves as if it had no shares. */
-const withoutShares = ({ begin }: Partial<Fault> = {}): Fault => ({
-  strikes: "all",
-  begin(replica, world, all) {
-    replica.release = null;
-    begin?.(replica, world, all);
-  },
-});
+
+/** Measures a cluster whose replicas hold nothing back. */
+async function runWithoutShares(experiment: Experiment) {
+  using _admit = vi.spyOn(FairShare.prototype, "admit").mockImplementation((input) => input);
+  return await run(experiment);
+}
 
 describe("light clients and heavy ones both keep their share", () => {
   test.each([
@@ -134,25 +133,11 @@ describe("among parties", () => {
   ])("three companies with %s keep the cluster busy", async (_what, groups, least) => {
     const ratio = await overSeeds(async (seed) => {
       const load = groups.map((group, i) => ({ ...group, party: `company ${i}` })) as [Load, ...Load[]];
-      const rateOf = async (fault?: Fault) =>
-        (await run({ seed, load, seconds: 3, fault })).groups.reduce((sum, { rate }) => sum + rate, 0);
-      return (await rateOf()) / (await rateOf(withoutShares()));
+      const rateOf = async (measure: typeof run) =>
+        (await measure({ seed, load, seconds: 3 })).groups.reduce((sum, { rate }) => sum + rate, 0);
+      return (await rateOf(run)) / (await rateOf(runWithoutShares));
     });
     expect(ratio).toBeGreaterThanOrEqual(least);
-  });
-});
-
-describe("beside older replicas", () => {
-  test("nothing is held back, unless only f claim to be older", async () => {
-    const alone = await run({ load: [LIGHT], seconds: 2 });
-    const keptBeside = async (older: number) => {
-      const begin: Fault["begin"] = (replica) => (replica.release = replica.id < older ? null : "0.7");
-      const { groups } = await run({ load: [LIGHT, heavy(1)], fault: { strikes: "all", begin }, seconds: 20 });
-      return groups[0].rate / alone.groups[0].rate;
-    };
-    expect(await keptBeside(4)).toBeLessThan(0.2);
-    // One party cannot switch the shares off by claiming an older release.
-    expect(await keptBeside(1)).toBeGreaterThan(0.4);
   });
 });
 
@@ -168,8 +153,8 @@ describe("shares cost nothing", () => {
     ["a crowd of light clients", [{ clients: 64 }], 1],
   ] as const)("to %s", async (_who, load, seconds) => {
     const ratio = await overSeeds(async (seed) => {
-      const rateOf = async (fault?: Fault) => (await run({ seed, load, seconds, fault })).groups[0].rate;
-      return (await rateOf()) / (await rateOf(withoutShares()));
+      const rateOf = async (measure: typeof run) => (await measure({ seed, load, seconds })).groups[0].rate;
+      return (await rateOf(run)) / (await rateOf(runWithoutShares));
     });
     expect(ratio).toBeGreaterThanOrEqual(0.95);
   });
@@ -179,8 +164,9 @@ describe("shares cost nothing", () => {
     ["200 keys that claim turns", floodFault(200)],
   ] as const)("but a little patience to a modest client among %s", async (_flood, flood) => {
     const load = [{ clients: 1, job: { units: 20_000 }, thinkMs: 200 }, LIGHT] as const;
-    const longestOf = async (fault: Fault) => (await run({ load, fault, seconds: 30 })).groups[0].longestMs;
-    expect(await longestOf(flood)).toBeLessThan(2 * (await longestOf(withoutShares(flood))));
+    const longestOf = async (measure: typeof run) =>
+      (await measure({ load, fault: flood, seconds: 30 })).groups[0].longestMs;
+    expect(await longestOf(run)).toBeLessThan(2 * (await longestOf(runWithoutShares)));
   });
 });
 

@@ -12,14 +12,7 @@ import { dataCorrupt } from "./errors.ts";
 import { attempt, errnoOf, joinPath, syncParent } from "./files/file-system.ts";
 import { nodeFileSystem } from "./files/node-file-system.ts";
 import { loadDatabase, openLock, type Level } from "./level/open.ts";
-import {
-  createSuperblock,
-  raiseFormat,
-  readSuperblock,
-  superblockExists,
-  updateSuperblock,
-  type Superblock,
-} from "./superblock.ts";
+import { createSuperblock, readSuperblock, superblockExists, updateSuperblock, type Superblock } from "./superblock.ts";
 import { SuperblockFile } from "./superblock-file.ts";
 
 export interface Identity {
@@ -128,14 +121,6 @@ class Held extends SuperblockFile implements DataDirectory {
     rmSync(joinPath(this.path, "holder.json"), { force: true });
     await this.#lock.close();
   }
-}
-
-/**
- * Makes programs that lack `format` refuse the directory with DATA_VERSION. The process that runs on the directory calls
- * it before it writes anything that they would take for damage. It is durable on return, and never lowers the format.
- */
-export function raiseDataFormat(directory: string, format: number): void {
-  if (superblockExists(nodeFileSystem, directory)) raiseFormat(nodeFileSystem, directory, format);
 }
 
 /** Claims the directory if it is new, and increments the instance counter. */

@@ -5,7 +5,6 @@
 export {
   lockDataDirectory,
   peekAtDataDirectory,
-  raiseDataFormat,
   voteLogName,
   type DataDirectory,
   type Identity,

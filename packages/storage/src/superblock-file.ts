@@ -1,7 +1,7 @@
 /** The superblock of a directory that this process holds. Every change is durable on return. */
 import type { Digest, ReplicaId, View } from "@narses/core";
 import type { FileSystem } from "./files/file-system.ts";
-import { raiseFormat, SHARED_VIEWS_FORMAT, updateSuperblock, type Superblock } from "./superblock.ts";
+import { updateSuperblock, type Superblock } from "./superblock.ts";
 
 export class SuperblockFile {
   /** The directory that holds the superblock. */
@@ -68,8 +68,6 @@ export class SuperblockFile {
 
   noteEpoch(epoch: number, view: View | undefined): void {
     const changesView = view !== this.#block.view;
-    // An older program would erase the epoch, after which nothing could tell what the new view stands for.
-    if (changesView) raiseFormat(this.#files, this.path, SHARED_VIEWS_FORMAT);
     if (changesView || epoch !== this.#block.epoch) this.#update({ epoch, view, inheritedAmnesia: this.#keeps(epoch) });
   }
 

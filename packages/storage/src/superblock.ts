@@ -5,7 +5,6 @@
  */
 import { crc32 } from "node:zlib";
 import {
-  assert,
   digest,
   fromHex,
   replicaId,
@@ -19,13 +18,8 @@ import { getU32, getU64, isZero, putU32, putU64 } from "./bytes.ts";
 import { dataCorrupt, dataVersion } from "./errors.ts";
 import { attempt, joinPath, syncParent, type File, type FileSystem } from "./files/file-system.ts";
 
-/**
- * The newest format that this program opens. A directory begins with format 1, and keeps it until `raiseDataFormat`.
- * Format 2 may hold epochs and votes that release 0.3 cannot read, and format 3 epochs that release 0.4 cannot read.
- * Format 4 may hold a view that release 0.6 would misread, because another epoch has it too or it needs over 32 bits.
- */
+/** The format that this program writes. It opens every earlier one, and a program refuses any later one than its own. */
 export const DATA_FORMAT_VERSION = 4;
-export const SHARED_VIEWS_FORMAT = 4;
 
 export interface Superblock {
   readonly clusterId: Digest;
@@ -38,7 +32,7 @@ export interface Superblock {
   readonly votesLost: boolean;
   /** The last view that this replica left or entered. Undefined if a loss has made it unknown. */
   readonly view: View | undefined;
-  /** The epoch of `view`. Releases up to 0.6 do not know it, and erase it at each start. */
+  /** The epoch of `view`. A stored superblock may lack it. */
   readonly epoch?: number | undefined;
   /** True if the replica's amnesia may stem only from a view of an earlier epoch, which release 0.6 has misread. */
   readonly inheritedAmnesia?: boolean | undefined;
@@ -47,7 +41,7 @@ export interface Superblock {
 const COPIES = 4;
 const COPY_BYTES = 4_096;
 const FIELDS_BYTES = 76;
-/** Releases up to 0.6 leave zeros in the further fields: the epoch, the whole view, and a checksum of all fields. */
+/** A stored copy may have zeros in the further fields: the epoch, the whole view, and a checksum of all fields. */
 const ALL_FIELDS_BYTES = 96;
 const U32_MAX = 0xffff_ffff;
 const MAGIC = 0x4e52_5342; // "NRSB"
@@ -58,7 +52,7 @@ const INHERITED_AMNESIA = 4;
 /** A number that may be unknown is stored plus one, so that zero stands for unknown. */
 const stored = (value: number | undefined): number => (value === undefined ? 0 : value + 1);
 
-function encode(block: Superblock, update: number, copy: number, format = 1): Uint8Array {
+function encode(block: Superblock, update: number, copy: number): Uint8Array {
   const bytes = new Uint8Array(COPY_BYTES);
   const view = stored(block.view);
   const flags =
@@ -66,7 +60,7 @@ function encode(block: Superblock, update: number, copy: number, format = 1): Ui
     (block.votesLost ? VOTES_LOST : 0) |
     (block.inheritedAmnesia === true ? INHERITED_AMNESIA : 0);
   putU32(bytes, 0, MAGIC);
-  putU32(bytes, 4, view > U32_MAX ? Math.max(format, SHARED_VIEWS_FORMAT) : format);
+  putU32(bytes, 4, DATA_FORMAT_VERSION);
   putU64(bytes, 8, update);
   putU32(bytes, 16, copy);
   bytes.set(fromHex(block.clusterId), 20);
@@ -82,7 +76,6 @@ function encode(block: Superblock, update: number, copy: number, format = 1): Ui
 }
 
 interface Copy {
-  readonly format: number;
   readonly update: number;
   readonly block: Superblock;
 }
@@ -112,7 +105,7 @@ function decode(bytes: Uint8Array, copy: number, path: string): Copy | undefined
     ...(epoch > 0 && { epoch: epoch - 1 }),
     ...((getU32(bytes, 64) & INHERITED_AMNESIA) !== 0 && { inheritedAmnesia: true }),
   };
-  return { format: version, update: getU64(bytes, 8), block };
+  return { update: getU64(bytes, 8), block };
 }
 
 const superblockPath = (directory: string): string => joinPath(directory, "superblock");
@@ -168,22 +161,11 @@ export function createSuperblock(files: FileSystem, directory: string, block: Su
 /** Rewrites every copy, including damaged ones. The update is durable on return. */
 export function updateSuperblock(files: FileSystem, directory: string, block: Superblock): void {
   const path = superblockPath(directory);
-  rewrite(files, path, { ...readNewest(files, path), block });
-}
-
-/** Raises the format, and never lowers it. An older program refuses the directory once a single copy is written. */
-export function raiseFormat(files: FileSystem, directory: string, format: number): void {
-  assert(format <= DATA_FORMAT_VERSION, "a program opens the format that it writes");
-  const path = superblockPath(directory);
-  const newest = readNewest(files, path);
-  if (newest.format < format) rewrite(files, path, { ...newest, format });
-}
-
-function rewrite(files: FileSystem, path: string, { block, format, update, order }: Newest): void {
+  const { update, order } = readNewest(files, path);
   attempt("update", path, () =>
     withFile(files.open(path, "existing"), (file) => {
       for (const copy of order) {
-        file.write([encode(block, update + 1, copy, format)], copy * COPY_BYTES);
+        file.write([encode(block, update + 1, copy)], copy * COPY_BYTES);
         file.sync();
       }
     }),

@@ -4,13 +4,7 @@ import { crc32 } from "node:zlib";
 import { digest, replicaId, view } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import { lockDataDirectory, MemoryFileSystem } from "../src/index.ts";
-import {
-  createSuperblock,
-  DATA_FORMAT_VERSION,
-  raiseFormat,
-  readSuperblock,
-  updateSuperblock,
-} from "../src/superblock.ts";
+import { createSuperblock, DATA_FORMAT_VERSION, readSuperblock, updateSuperblock } from "../src/superblock.ts";
 import { expectCode, startChild, temporaryDirectory } from "./helpers.ts";
 
 const CLUSTER = "ab".repeat(32);
@@ -154,25 +148,26 @@ describe("superblock", () => {
     }
   });
 
-  test("keeps format 1 until it is raised, and never goes back", () => {
-    const files = new MemoryFileSystem({}, made());
-    const formats = () => [0, 1, 2, 3].map((copy) => files.contents().get(PATH)?.[copy * 4_096 + 7]);
-    updateSuperblock(files, "/data", block);
-    expect(formats()).toEqual([1, 1, 1, 1]);
-    raiseFormat(files, "/data", 2);
-    raiseFormat(files, "/data", 1);
-    updateSuperblock(files, "/data", block);
-    expect([formats(), readSuperblock(files, "/data")]).toEqual([[2, 2, 2, 2], block]);
+  test("of an earlier format opens, and has today's format after its next update", () => {
+    const contents = made();
+    const bytes = contents.get(PATH) ?? new Uint8Array(0);
+    for (const start of [0, 4_096, 8_192, 12_288]) {
+      const copy = bytes.subarray(start, start + 4_096).fill(0, 76, 96);
+      copy[7] = 1;
+      new DataView(copy.buffer, copy.byteOffset).setUint32(72, crc32(copy.subarray(0, 72)));
+    }
+    const files = new MemoryFileSystem({}, contents);
+    updateSuperblock(files, "/data", readSuperblock(files, "/data"));
+    const formats = [0, 1, 2, 3].map((copy) => files.contents().get(PATH)?.[copy * 4_096 + 7]);
+    expect(formats).toEqual(Array(4).fill(DATA_FORMAT_VERSION));
+    expect(readSuperblock(files, "/data")).toEqual(readSuperblock(new MemoryFileSystem({}, made()), "/data"));
   });
 
-  test("a view of more than 32 bits and its epoch are kept, in a format that release 0.6 refuses", () => {
+  test("a view of more than 32 bits and its epoch are kept", () => {
     const files = new MemoryFileSystem({}, made());
-    const format = () => files.contents().get(PATH)?.[7];
-    updateSuperblock(files, "/data", { ...block, view: view(2 ** 32 - 2), epoch: 4_095 });
-    expect(format()).toBe(1);
     const wide = { ...block, view: view(2 ** 32 - 1), epoch: 4_095, inheritedAmnesia: true };
     updateSuperblock(files, "/data", wide);
-    expect([format(), readSuperblock(files, "/data")]).toEqual([4, wide]);
+    expect(readSuperblock(files, "/data")).toEqual(wide);
   });
 
   test("a copy with a damaged epoch counts as damaged", () => {

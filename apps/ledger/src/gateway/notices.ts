@@ -2,7 +2,7 @@
 import type { Notice } from "narses/client";
 import * as z from "zod";
 
-/** A replica of release 0.3 or earlier reports none. */
+/** A replica that has halted reports none. */
 export const NOTICES: z.ZodType<readonly Notice[]> = z
   .array(
     z.object({

@@ -74,7 +74,7 @@ interface Known extends Omit<ReplicaView, "lag"> {
 
 const unanswered = (replica: number): Known => ({ replica, answers: false, rejections: [], misses: [], heads: [] });
 
-/** Returns whether the replica lacks the control call, because it runs another release or does not trace. */
+/** Returns whether the replica lacks the control call, as one does that keeps no trace. */
 const isUnknownCall = (error: unknown): boolean =>
   error instanceof NarsesError &&
   error.code === "CALL_FAILED" &&

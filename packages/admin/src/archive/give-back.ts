@@ -18,7 +18,7 @@ import {
   type Holdings,
 } from "@narses/runtime";
 import { CALL_RESULT_BYTES_MAX } from "@narses/wire";
-import { isTooOld, openCaller, type Called, type Caller } from "../cluster/caller.ts";
+import { openCaller, type Called, type Caller } from "../cluster/caller.ts";
 import type { Task } from "../options.ts";
 import { count, visible } from "../text.ts";
 
@@ -104,7 +104,6 @@ async function giveTo(replica: number, caller: Caller, job: Job, onLeft: (blocks
     const answer = called.problem === undefined ? handOverAnswer.safeParse(called.value).data : undefined;
     const isLate = Date.now() - progressedMs > (first === undefined ? Math.min(timeoutMs, CONNECT_MS) : timeoutMs);
     if (answer === undefined) {
-      if (isTooOld(called)) return end("unreachable", "its release takes no blocks in this way; upgrade it");
       if (isLate) return end("unreachable", called.problem ?? "its answer cannot be read");
     } else {
       const lacked = lackedBy(answer.holdings, source);

@@ -15,7 +15,7 @@ import {
   type ReadStep,
 } from "@narses/host";
 import { encodePayload } from "@narses/wire";
-import { isTooOld, openCaller, type Called } from "../cluster/caller.ts";
+import { openCaller, type Called } from "../cluster/caller.ts";
 import type { Task } from "../options.ts";
 import type { Plan, PlanStep } from "./plan-file.ts";
 
@@ -94,10 +94,9 @@ export function postToAll(asking: Asking, plan: Plan): Promise<Mailboxes> {
   const bytesMax = Math.min(PLAN_BYTES_MAX, asking.epochs.current.cluster.parameters.bundleBytesMax - 256);
   if (length <= bytesMax) return askAll(asking, { steps });
   const problem = `the plan has ${length} bytes with its signatures, and a replica's mailbox takes only ${bytesMax}`;
-  throw new AdminError("REQUEST_TOO_LARGE", "invalid", `${problem}; ${BY_FILE}`);
+  const advice = "pass the plan's file from party to party with `cluster sign`, and then run `cluster apply`";
+  throw new AdminError("REQUEST_TOO_LARGE", "invalid", `${problem}; ${advice}`);
 }
-
-const BY_FILE = "pass the plan's file from party to party with `cluster sign`, and then run `cluster apply`";
 
 /** Any two quorums share a correct replica, so a plan that one has stored is found by every other. @throws AdminError */
 export function requireQuorumOf(
@@ -106,15 +105,8 @@ export function requireQuorumOf(
   effect = "Nothing was changed",
 ): void {
   if (answers.length >= quorums.strong) return;
-  const old = failures.filter(isTooOld).map(({ replica }) => replica);
-  const lines = failures.map(
-    (one) => `\n  replica ${one.replica}: ${isTooOld(one) ? "its release, 0.6 or older, has no mailbox" : one.problem}`,
-  );
+  const lines = failures.map(({ replica, problem }) => `\n  replica ${replica}: ${problem}`);
   const problem = `the mailboxes of ${quorums.strong} replicas are needed, but only ${answers.length} could be used. ${effect}`;
-  if (old.length > 0) {
-    const message = `${problem}. Upgrade replica ${old.join(", ")}, or ${BY_FILE}${lines.join("")}`;
-    throw new AdminError("PROGRAM_OLD", "version", message, { replicas: old });
-  }
   const message = `${problem}. Correct this, and run the command again${lines.join("")}`;
   throw new AdminError("NOT_CONNECTED", "unreachable", message, { replicas: failures.map(({ replica }) => replica) });
 }

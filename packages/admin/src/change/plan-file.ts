@@ -3,7 +3,7 @@
  * file travels between the signers, and may be reformatted on the way.
  */
 import { AdminError, fromHex, REPLICAS_MAX, toHex, type ClusterConfig, type Digest } from "@narses/core";
-import { changeTo, expiryNoteOf, termsOf, withExpiry, withPredecessor, type ClusterChange } from "@narses/client";
+import { changeTo, termsOf, withExpiry, withPredecessor, type ClusterChange } from "@narses/client";
 import { writeSynced } from "@narses/storage";
 import { parseCluster, trialOf } from "@narses/host";
 import * as z from "zod";
@@ -15,14 +15,14 @@ export const signatureList: z.ZodType<{ key: string; signature: string }[]> = z.
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const heading = {
   clusterId: hash,
-  /** The signatures cover it. A plan without it, such as every plan of release 0.2, never expires. */
+  /** The signatures cover it. A plan without it never expires. */
   expires: z.iso
     .datetime()
     .refine((text) => Date.parse(text) >= 0, "must not be before 1970")
     .optional(),
 };
 const step = { next: z.record(z.string(), z.unknown()), signatures: signatureList, trial: signatureList.default([]) };
-/** A plan of one ordinary step keeps the form of release 0.2. */
+/** A plan of one ordinary step has no list of steps. */
 const single = z
   .strictObject({ ...heading, ...step })
   .transform(({ clusterId, expires, ...only }) => ({ clusterId, expires, steps: [{ ...only, after: undefined }] }));
@@ -60,11 +60,9 @@ export function writePlan(file: string, steps: Plan): void {
     signatures.map(({ key, signature }) => ({ key, signature: toHex(signature) }));
   const [{ clusterId, change: first }] = steps;
   const { expiresAtMs, after } = termsOf(first);
-  // A program that reads a plan in steps adds the predecessor first, and the expiry after it.
-  const genesis = after === undefined ? expiryNoteOf(first) : undefined;
   const stored = steps.map(({ next: { moved: _moved, ...next }, change, preflight }) => ({
     after: termsOf(change).after,
-    next: { ...next, genesis },
+    next: { ...next, genesis: undefined },
     signatures: written(change),
     trial: written(preflight),
   }));
@@ -98,7 +96,7 @@ export async function readPlan(file: string): Promise<Plan> {
     list.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
   const { clusterId, expires } = parsed.data;
   const steps = parsed.data.steps.map(({ after, signatures, trial, ...rest }): PlanStep => {
-    // Signers are shown the field `expires`, so the note in `genesis` must not count here.
+    // A reconfiguration has no genesis. A stored plan may hold a note there, which does not count.
     const next = parseCluster({ ...rest.next, genesis: null }, file);
     const plain = changeTo(next, read(signatures));
     const unlimited = after === undefined ? plain : withPredecessor(plain, after);

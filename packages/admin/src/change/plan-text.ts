@@ -40,7 +40,7 @@ function readsLines(current: ClusterConfig, next: ClusterConfig): readonly strin
   const effect =
     next.reads === undefined
       ? "ANYBODY who reaches a replica can then read all blocks and the whole state"
-      : "other keys and clients of release 0.2 can then neither read nor submit";
+      : "other keys can then neither read nor submit";
   return [`reads: ${current.reads ?? "open"} → ${next.reads ?? "open"}; ${effect}`];
 }
 

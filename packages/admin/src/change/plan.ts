@@ -3,19 +3,17 @@ import { configDigestOf, configTextOf, withExpiry, withPredecessor, type AppClie
 import { clientsChoiceOf, invalidOption, type ClusterConfig, type Notice } from "@narses/core";
 import { parseCluster, trialOf } from "@narses/host";
 import { bringsReplica, noticesOf } from "../cluster/notices.ts";
-import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";
 import { refuseUnknown, taskOf, type ChangeOptions } from "../options.ts";
 import { historyOf, type Difference } from "../upgrade/differences.ts";
 import { withUpgrade } from "../upgrade/goal.ts";
 import { observedWarnings, statedWarnings } from "../upgrade/warnings.ts";
-import { featuresNeededBy } from "./needed-features.ts";
+import { refuseOldPrograms } from "./program-check.ts";
 import { GOAL_FIELDS, nextConfig, type Goal } from "./next-config.ts";
 import { openSteps, refuseInvalidSteps } from "./open-steps.ts";
 import type { Plan, PlanStep } from "./plan-file.ts";
 import { checkQuorum, requireReplicas, type QuorumCheck } from "./quorum-check.ts";
 import { routeTo } from "./route.ts";
-import { silencingWarnings } from "./shared-views.ts";
 import { checkPrograms } from "./version-check.ts";
 
 /** A week leaves time to send the file to signers in other organisations. */
@@ -77,14 +75,13 @@ export async function planChange(
   const plan = stepsAlong(epochs, route, lifetimeMs);
   const steps = openSteps(plan, epochs);
   refuseInvalidSteps(epochs, steps);
-  refuseMissingFeatures(counted, plan.flatMap(featuresNeededBy));
+  for (const step of steps) refuseOldPrograms(counted, step);
   if ((whole.app ?? whole.appVersion) !== undefined) {
     const { appVersion = 1 } = last;
     const lacking = checkPrograms(counted, last, appVersion);
     if (lacking === undefined) report("note", `all replicas have version ${appVersion} of the state machine`);
     else report("warning", lacking);
   }
-  for (const warning of silencingWarnings(counted, epochs.current, plan[0].next)) report("warning", warning);
   if (goal.expel !== undefined && clientsChoiceOf(last) === "open")
     report("warning", 'an expelled key can still submit, because the cluster takes any key; set clients to "listed"');
   const notices = bringsReplica(cluster, last) ? noticesOf(reports, cluster) : [];

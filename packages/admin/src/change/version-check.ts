@@ -33,8 +33,7 @@ export function checkPrograms(
   const who = `${lacking.length === 1 ? "replica" : "replicas"} ${lacking.join(", ")}`;
   const found = reports.filter(lacks).map(({ replica, status }) => {
     if (status === undefined) return `replica ${replica} does not answer`;
-    const hint = status.release?.startsWith("0.5.") === true ? ", and its release looks only when it starts" : "";
-    return fileText(replica, version, status.appHashes) + hint;
+    return fileText(replica, version, status.appHashes);
   });
   const advice =
     appHash === undefined

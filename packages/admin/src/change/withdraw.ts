@@ -1,16 +1,12 @@
 /** A signer takes its signature back, and the cluster records that. */
 import { approversOf, signChange, withdrawalOf, type AppClient } from "@narses/client";
 import { AdminError, toHex } from "@narses/core";
-import { refuseMissingFeatures } from "../cluster/old-programs.ts";
-import { reportsOf } from "../cluster/replica-report.ts";
 import { taskOf, type ChangeOptions } from "../options.ts";
 import { order } from "./apply.ts";
 import { withFate } from "./fate.ts";
-import { PLAN_WITHDRAWAL } from "./needed-features.ts";
 import { refuseOtherCluster } from "./open-steps.ts";
 import { nameOf, type Plan } from "./plan-file.ts";
 import { approvalsOf } from "./plan-text.ts";
-import { requireReplicas } from "./quorum-check.ts";
 import { signingKeyOf, type Signer } from "./sign.ts";
 
 interface Withdrawal {
@@ -34,9 +30,7 @@ export async function withdrawSignature(
   options: Signer & ChangeOptions,
 ): Promise<Withdrawal> {
   const { signal } = taskOf(options, ["key", "passphrase"]);
-  const { without = [] } = options;
   const key = signingKeyOf(options);
-  const counted = (await reportsOf(client, signal)).filter(({ replica }) => !without.includes(replica));
   const { cluster } = client.epochs.current;
   // The replicas give a stranger no reason for their refusal, so the reasons are checked here.
   refuseOtherCluster(plan, client.epochs);
@@ -52,8 +46,6 @@ export async function withdrawSignature(
     const message = `key ${signer} does not approve changes of this cluster, so it has no signature to withdraw`;
     throw new AdminError("KEY_INVALID", "signer", message, { field: "key" });
   }
-  requireReplicas("without", without, cluster.replicas);
-  refuseMissingFeatures(counted, [PLAN_WITHDRAWAL]);
   const change = await signChange(step.clusterId, withdrawalOf(step.change, step.next.epoch), key);
   const { result, seq } = await order(client, { ...step, change }, signal);
   const { withdrawn } = result as Pick<Withdrawal, "withdrawn">;

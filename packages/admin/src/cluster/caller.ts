@@ -1,7 +1,7 @@
 /** Makes the calls that prove their own key, such as `plans`. They need no session and no right to read. */
 import { setTimeout as delay } from "node:timers/promises";
 import { replicaId } from "@narses/core";
-import { PROOF_REQUIRED, type Epochs } from "@narses/client";
+import type { Epochs } from "@narses/client";
 import { createClientTransport } from "@narses/network";
 import { decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
 import * as z from "zod";
@@ -21,10 +21,6 @@ export interface Caller {
 
 const POLL_MS = 20;
 const refusal = z.object({ code: z.string().max(64), message: z.string() });
-
-/** An old replica does not know the call, or asks for a proof because it does not know that the call is public. */
-export const isTooOld = (called: Called): boolean =>
-  "code" in called && (called.code === "METHOD_UNKNOWN" || called.code === PROOF_REQUIRED);
 
 /** Dials the members of the last known epoch. A larger answer than `answerBytesMax` counts as unreadable. */
 export async function openCaller(epochs: Epochs, answerBytesMax: number): Promise<Caller> {

@@ -2,7 +2,7 @@
 import { ConnectedClient, type AppClient, type Client } from "@narses/client";
 import { NarsesError, REPLICAS_MAX, type Notice } from "@narses/core";
 import type { NetworkClientTransport } from "@narses/network";
-import { blocksSchema, heldIn, holdingsSchema, type Holdings } from "@narses/runtime";
+import { holdingsSchema, type Holdings } from "@narses/runtime";
 import { untilConnected } from "./choice.ts";
 import * as z from "zod";
 
@@ -25,7 +25,7 @@ export interface ReplicaState {
   readonly uptimeMs: number;
   /** The reason why the replica has stopped executing, if it has. */
   readonly halted: string | undefined;
-  /** Present while f + 1 peers contradict the replica's blocks. Releases up to 0.4 report none. */
+  /** Present while f + 1 peers contradict the replica's blocks. */
   readonly fork?: ReplicaFork | undefined;
   /** The reason why the replica does not vote. Undefined if it votes. */
   readonly silence: { readonly cause: string; readonly reason: string } | undefined;
@@ -40,13 +40,13 @@ export interface ReplicaState {
   /** Present while it lacks old blocks. `nextBytes` have arrived of the next one. */
   readonly backfill?: { readonly blocksLeft: number; readonly nextBytes?: number | undefined } | undefined;
   /** The latest version of the state machine that the replica's program supports. */
-  readonly appVersion: number | undefined;
+  readonly appVersion: number;
   /** The hash of each rules file that it has loaded, by version. */
   readonly appHashes?: Readonly<Record<number, string>> | undefined;
-  /** The features that its program lists. Releases up to 0.2 list none. */
-  readonly features?: readonly string[] | undefined;
-  /** The release of Narses that it runs. Releases up to 0.3 name none. */
-  readonly release?: string | undefined;
+  /** The features that its program lists. */
+  readonly features: readonly string[];
+  /** The release of Narses that it runs. */
+  readonly release: string;
   /** The replicas that vote, as far as this replica knows. */
   readonly voters: readonly number[] | undefined;
   /** True while the replica neither votes nor executes, because its disk is full. */
@@ -59,7 +59,7 @@ export interface ReplicaState {
   readonly pendingOldestMs?: number | undefined;
   /** How far the agreed time is ahead of the replica's clock, if that is more than clocks may differ. */
   readonly timeAheadMs?: number | undefined;
-  /** The space that its stores take on the disk. Releases up to 0.4 report none. */
+  /** The space that its stores take on the disk. */
   readonly stored?:
     | {
         readonly stateBytes: number;
@@ -69,21 +69,11 @@ export interface ReplicaState {
         readonly splitShare?: number | undefined;
       }
     | undefined;
-  /** How much the cluster has used of each limit that it can reach with age. Releases up to 0.6 report none. */
+  /** How much the cluster has used of each limit that it can reach with age. */
   readonly limits?: readonly NonNullable<Notice["limit"]>[] | undefined;
-  /** The programs of releases up to 0.5 that were connected to it within a day. `isBehind` means that one is too old. */
-  readonly oldClients?:
-    | readonly {
-        readonly client: string;
-        readonly key?: string | undefined;
-        readonly isProven: boolean;
-        readonly isBehind: boolean;
-        readonly agoMs: number;
-      }[]
-    | undefined;
-  /** What its state machine tells operators. Releases up to 0.3 report none. */
+  /** What its state machine tells operators. */
   readonly notices?: readonly Notice[] | undefined;
-  /** The plans that wait in its mailbox. Releases up to 0.6 have none. */
+  /** The plans that wait in its mailbox. */
   readonly plans?:
     | readonly {
         /** Pass it to `cluster approve`, or to `fetchPlan`. */
@@ -173,16 +163,12 @@ const SCHEMA = z.object({
     })
     .nullish(),
   prunedSeq: number.optional(),
-  blockGaps: blocksSchema.optional(),
-  history: holdingsSchema.optional(),
+  history: holdingsSchema,
   backfill: z.object({ blocksLeft: number, nextBytes: number.optional() }).nullish(),
-  appVersions: z.object({ latest: number, hashes: z.record(z.string(), hash).optional() }).optional(),
+  appVersions: z.object({ latest: number, hashes: z.record(z.string(), hash).optional() }),
   voters: z.array(number).optional(),
-  features: z.array(z.string()).optional(),
-  release: z
-    .string()
-    .regex(/^[\w.+-]{1,40}$/)
-    .optional(),
+  features: z.array(z.string()),
+  release: z.string().regex(/^[\w.+-]{1,40}$/),
   disk: z
     .object({ frozenMs: z.number().nullable(), freeBytes: z.number().optional(), reserveBytes: z.number().default(0) })
     .nullish(),
@@ -198,13 +184,6 @@ const SCHEMA = z.object({
       splitShare: z.number().optional(),
     })
     .optional(),
-  oldClients: z
-    .array(
-      z.object({ client: hash, key: hash.optional(), isProven: z.boolean(), isBehind: z.boolean(), agoMs: number }),
-    )
-    .max(200)
-    .optional()
-    .catch(undefined),
   limits: z
     .array(
       z.object({ name: z.string().regex(/^[a-z0-9-]{1,40}$/), used: z.number().min(0), max: z.number().positive() }),
@@ -220,20 +199,9 @@ const SCHEMA = z.object({
     .catch(undefined),
 });
 
-/** Releases up to 0.5 do not report their setting, and never fetch a pruned block again. */
-function holdingsOf({ history, head, blockGaps: gaps = [], prunedSeq: pruned }: z.infer<typeof SCHEMA>): Holdings {
-  if (history !== undefined) return history;
-  return {
-    held: heldIn({ head: head.seq, pruned, gaps }),
-    keepsFrom: (pruned ?? 0) + 1,
-    keepsAll: pruned === undefined,
-  };
-}
-
 /** Returns the holdings in an answer to `status`, or undefined if the answer is not a status. */
 export function holdingsIn(answer: unknown): Holdings | undefined {
-  const { data } = SCHEMA.safeParse(answer);
-  return data && holdingsOf(data);
+  return SCHEMA.safeParse(answer).data?.history;
 }
 
 /**
@@ -253,10 +221,10 @@ export async function replicaState(client: Client, replica: number, signal?: Abo
     transfer: transfer ?? undefined,
     lastTransfer: lastTransfer ?? undefined,
     prunedSeq,
-    history: holdingsOf(status),
+    history: status.history,
     backfill: status.backfill ?? undefined,
-    appVersion: appVersions?.latest,
-    appHashes: appVersions?.hashes,
+    appVersion: appVersions.latest,
+    appHashes: appVersions.hashes,
     voters,
     features,
     release: status.release,
@@ -266,7 +234,6 @@ export async function replicaState(client: Client, replica: number, signal?: Abo
     pendingOldestMs: status.pendingOldestMs ?? undefined,
     timeAheadMs: status.timeAheadMs,
     stored: status.stored,
-    oldClients: status.oldClients,
     limits: status.limits,
     notices: status.notices,
     plans: status.plans,

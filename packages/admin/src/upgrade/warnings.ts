@@ -2,20 +2,11 @@
  * Names what stops working when a step turns on switches or new rules. A plan file holds no warnings. Each signer's
  * program derives them, so the planner cannot leave one out.
  */
-import {
-  isAfter,
-  isSwitchedOn,
-  PAGE_SPLIT_BYTES_MAX,
-  releaseNeededBy,
-  SWITCHES,
-  type ClusterConfig,
-  type SwitchName,
-} from "@narses/core";
+import { isSwitchedOn, PAGE_SPLIT_BYTES_MAX, SWITCHES, type ClusterConfig, type SwitchName } from "@narses/core";
 import { shortagesOf } from "../change/room-check.ts";
 import { noticesOf } from "../cluster/notices.ts";
 import type { ReplicaReport } from "../cluster/replica-report.ts";
 import { count, visible } from "../text.ts";
-import { leftBehindWarnings, oldClientsIn, oldClientsText } from "../cluster/old-clients.ts";
 
 interface Step {
   readonly current: ClusterConfig;
@@ -32,23 +23,11 @@ export const isUpgrade = (step: Step): boolean => raisesRules(step) || SWITCHES.
 const PARTY_WARNINGS: readonly string[] = [
   "a key for which partyOf names no party can no longer submit, ask or read, even if it was listed. That includes " +
     "admin.key and the keys of gateways, mirrors and jobs. Plans and `status` still work with a replica's home",
-  "mirrors and replicas of release 0.6 stop, and no replica can go back to it. Its pages can still submit and ask, " +
-    "but get no events and fetch no receipts",
-  "each gateway must be `narses serve --mirror` of release 0.7, with a --key that has a party. One of 0.6 shows events and receipts to anybody while " +
-    "its own key has a party, and one of 0.7 without a mirror serves no data",
+  "each gateway must be `narses serve --mirror`, with a --key that has a party. One without a mirror serves no data",
 ];
 
 function* stated(step: Step): Generator<string> {
   const { current, next } = step;
-  const release = releaseNeededBy(next);
-  if (isAfter(release, releaseNeededBy(current))) {
-    yield `clients, mirrors, gateways and commands older than release ${release} stop working. ` +
-      "Replicas of release 0.6 and later refuse their operations. " +
-      "An old web page behind a newer gateway gets an error " +
-      "although its operation executes, so upgrade and reload such pages first";
-    if (!turnsOn(step, "admitsByParty"))
-      yield `no replica can go back to a release before ${release}, even if a later plan switches the parameters off`;
-  }
   if (turnsOn(step, "admitsByParty")) yield* PARTY_WARNINGS;
   if (raisesRules(step))
     yield `mirrors and gateways that execute the state machine stop unless they have version ${next.appVersion}, ` +
@@ -98,17 +77,6 @@ function* observed(step: Step, reports: readonly ReplicaReport[]): Generator<str
       "Upgrade a ledger or a service with its own program, and switch your own rules with --app or --app-version";
 }
 
-/** Programs up to release 0.5 do not name their release, so each of them may be too old for a step that needs more. */
-function oldClientWarnings({ current, next }: Step, reports: readonly ReplicaReport[]): readonly string[] {
-  const clients = oldClientsIn(reports, current);
-  const needed = releaseNeededBy(current, next);
-  if (clients.length === 0 || !isAfter(needed, releaseNeededBy(current))) return leftBehindWarnings(clients);
-  const problem = `these clients, gateways or mirrors are older than release 0.6, and stop working unless they have ${needed}`;
-  return [`${problem}: ${oldClientsText(clients)}`];
-}
-
 /** Returns the warnings that follow from the replicas' reports. A claim about the cluster needs f + 1 replicas. */
-export const observedWarnings = (step: Step, reports: readonly ReplicaReport[]): readonly string[] => [
-  ...(isUpgrade(step) ? observed(step, reports) : []),
-  ...oldClientWarnings(step, reports),
-];
+export const observedWarnings = (step: Step, reports: readonly ReplicaReport[]): readonly string[] =>
+  isUpgrade(step) ? [...observed(step, reports)] : [];

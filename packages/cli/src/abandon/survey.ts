@@ -31,7 +31,7 @@ const answer = z.object({
   seq: count,
   stuck: z.object({ operation: place }).nullable(),
   decisions: z.array(decision).max(128),
-  isSure: z.boolean().optional(),
+  isSure: z.boolean(),
   pledgedTo: z.string().optional(),
   pledge: signature.optional(),
   acceptance: signature.optional(),

@@ -1,6 +1,5 @@
 /** `cluster plan` writes the steps that lead to the configuration which the options describe. */
 import { existsSync } from "node:fs";
-import type { AppClient } from "@narses/client";
 import { rulesFolderOf, type ReplicaInfo } from "@narses/core";
 import { loadMember, type MemberFile } from "@narses/host";
 import {
@@ -12,7 +11,6 @@ import {
   idOf,
   noticeLines,
   openSteps,
-  PLAN_EXPIRY,
   planChange,
   quorumText,
   readJsonFile,
@@ -23,7 +21,7 @@ import {
 } from "@narses/admin";
 import { EVERY_REPLICA } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
-import { CommandError, EXIT, failureOf, usage } from "../failure.ts";
+import { CommandError, EXIT, usage } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
 import { appOf, type AppFlags, type Product } from "../product.ts";
 import { currentEpochs } from "./current-epochs.ts";
@@ -80,27 +78,6 @@ async function goalOf({ member = [], address = [], set = [], admins, ...same }: 
   };
 }
 
-/** During a rolling upgrade from release 0.2, a plan gets no default expiry, so that scripts keep working. */
-async function planFor(
-  context: CommandContext,
-  client: AppClient,
-  goal: Goal,
-  flags: PlanningFlags,
-): ReturnType<typeof planChange> {
-  const options = { ...adminOptions(context, flags), lifetimeMs: flags.expires };
-  try {
-    return await planChange(client, goal, options);
-  } catch (error) {
-    const { feature, replicas } = failureOf(error).data;
-    // Release 0.2 cannot run an upgraded cluster, so only a lying replica would gain from an upgrade without an expiry.
-    if (feature !== PLAN_EXPIRY.name || flags.expires !== undefined || flags.upgrade === true) throw error;
-    context.output.note(
-      `this plan never expires, because the program of replica ${String(replicas)} does not support an expiry`,
-    );
-    return planChange(client, goal, { ...options, lifetimeMs: "never" });
-  }
-}
-
 export async function plan(
   context: CommandContext,
   file: string,
@@ -125,7 +102,10 @@ export async function plan(
   };
   const opening = { ...EVERY_REPLICA, cluster: epochs.file, signal };
   const planned = await withClient(flags, opening, async (client) => {
-    const { warnings = [], ...made } = await planFor(context, client, goal, flags);
+    const { warnings = [], ...made } = await planChange(client, goal, {
+      ...adminOptions(context, flags),
+      lifetimeMs: flags.expires,
+    });
     const rivals = waitingPlansIn(await reportsOf(client, signal), cluster).map(({ id }) => id);
     return {
       ...made,

@@ -6,16 +6,13 @@ import {
   historyOf,
   historyWarnings,
   lackText,
-  leftBehindWarnings,
   limitsIn,
   limitsText,
   limitWarnings,
   missingBlocksOf,
   noticesOf,
   obstacleOf,
-  oldClientsIn,
   replicasWithOtherPlans,
-  silencingWarnings,
   visible,
   waitingPlansIn,
   type Difference,
@@ -92,7 +89,7 @@ function row(report: ReplicaReport, head: number, cluster: ClusterConfig, output
     String(status.stableSeq),
     lag === 0 ? "–" : String(lag),
     shortHash(status.stateRoot),
-    status.release ?? "<0.4",
+    status.release,
     visible([obstacle?.detail ?? remark(status), lackText(status)].filter(Boolean).join("; ")),
   ];
 }
@@ -181,7 +178,6 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
         "which is safe as long as no clock runs 10% faster than another";
   const warning = accessWarning(cluster, product);
   const scarce = historyWarnings(reports, cluster);
-  const oldClients = oldClientsIn(reports, cluster);
   const limits = limitsIn(reports, cluster);
   const used = limits.length === 0 ? "" : `\n${limitsText(limits)}`;
   const plans = waitingPlansIn(reports, cluster);
@@ -192,10 +188,8 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       : [
           `too few replicas confirm a plan that replica ${alone.join(", ")} reports; its proposer should approve it again`,
         ]),
-    ...silencingWarnings(reports, epochs.current),
     ...scarce,
     ...limitWarnings(limits),
-    ...leftBehindWarnings(oldClients),
     ...(warning === undefined ? [] : [warning]),
   ]
     .map((line) => `\n${context.output.style("yellow", "warning")}: ${line}`)
@@ -226,7 +220,6 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       reads: cluster.reads ?? "open",
       ...(warning !== undefined && { warning }),
       ...(scarce.length > 0 && { historyWarnings: scarce }),
-      ...(oldClients.length > 0 && { oldClients }),
       ...(limits.length > 0 && { limits }),
       ...(notices.length > 0 && { notices }),
       ...(plans.length > 0 && { plans }),

@@ -146,13 +146,9 @@ export class BlockFeed {
     return !endsAtGap && this.lacks(seq) && (this.head ?? seq) >= seq;
   }
 
-  /** @throws NarsesError UNAVAILABLE if too few replicas know the call. */
   #isGone(seq: number, lackedForMs: number): boolean {
     const { quorums, replyQuorum } = this.#options.epochs.current;
     const spare = quorums.n - replyQuorum;
-    if (this.#tips.refusals("METHOD_UNKNOWN", seq) > spare) {
-      throw new NarsesError("UNAVAILABLE", "too few replicas can stream blocks: upgrade those that run release 0.2");
-    }
     return this.#tips.refusals("BLOCKS_MISSING", seq) > spare || lackedForMs >= GONE_MS;
   }
 

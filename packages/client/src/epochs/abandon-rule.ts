@@ -41,7 +41,7 @@ export const acceptanceOf = ({ config }: ClusterChange, signatures: Signatures =
   signatures,
 });
 
-/** The override is a text of its own, so that release 0.3 still understands the decision. Blocks store it. */
+/** The override is a text of its own. Blocks store it. */
 export const overrideOf = ({ config }: ClusterChange, { replicas, signatures }: AbandonOverride): ClusterChange => ({
   config: `${config}; this may contradict a receipt from replicas ${replicas.join(", ")}`,
   signatures,

@@ -12,8 +12,8 @@ export interface AbandonAnswer {
   readonly seq: number;
   readonly stuck: { readonly operation: OperationPlace } | null;
   readonly decisions: readonly ClusterChange[];
-  /** Whether it knows that it never finished the block at which it is stuck. Release 0.3 leaves this out. */
-  readonly isSure?: boolean | undefined;
+  /** Whether it knows that it never finished the block at which it is stuck. */
+  readonly isSure: boolean;
   /** The text of the decision to which it has pledged itself at that block. */
   readonly pledgedTo?: string | undefined;
   /** Its signatures for the decision in the request. */
@@ -48,7 +48,6 @@ export const holdersOf = (answers: AbandonSurvey, decision: ClusterChange): read
 function doubtOf(answer: AbandonAnswer | undefined, decision: ClusterChange): string | undefined {
   if (answer === undefined) return "does not answer";
   if (hasExecuted(answer, decision)) return "has executed it";
-  if (answer.isSure === undefined) return "runs release 0.3, which cannot pledge";
   if (isHolder(answer, decision)) return undefined;
   if (!isStuckAt(answer, parseAbandonment(decision))) return "is not stuck at it yet";
   if (answer.pledgedTo === decision.config) return undefined;
@@ -109,9 +108,7 @@ export async function deliverAbandonment(
   const answers = await ask();
   const obstacle = obstacleTo(answers, request, epoch);
   if (obstacle !== undefined) return obstacle;
-  // Release 0.3 acts on a bare decision at once, and refuses every other parameter.
-  const canPledge = (replica: number): boolean => answers.get(replica)?.isSure !== undefined;
-  const signed = await ask((replica) => (canPledge(replica) ? { decision } : undefined));
+  const signed = await ask(() => ({ decision }));
   const collect = (kind: "pledge" | "acceptance"): ClusterChange["signatures"] =>
     epoch.cluster.replicas.flatMap(({ id, publicKey }) => {
       const signature = signed.get(id)?.[kind];
@@ -123,5 +120,5 @@ export async function deliverAbandonment(
     const advice = overrideAdvice([...(request.override?.replicas ?? []), ...missing]);
     return `replicas ${missing.join(", ")} gave no valid pledge. Run this command again. ${advice}`;
   }
-  return ask((replica) => (canPledge(replica) ? complete : { decision }));
+  return ask(() => complete);
 }

@@ -39,7 +39,7 @@ export async function signedQuestions(
   return { questions, signed: { clusterId, time, publicKey: toHex(key.publicKey), signature } };
 }
 
-/** The hashes are not signed. They stand in `signed`, because a gateway of release 0.6 refuses any other field. */
+/** The hashes stand in `signed`, but the signature does not cover them. */
 export function withHeldAnswers({ questions, signed }: LiveBody, asked: readonly AskedQuestion[]): LiveBody {
   return { questions, signed: { ...signed, held: asked.map(({ bytes }) => bytes && answerHashOf(bytes)) } };
 }

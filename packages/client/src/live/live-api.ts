@@ -13,7 +13,7 @@ export interface LiveAnswer<Answer = unknown> {
   readonly isStale: boolean;
   /**
    * The version of the rules that gave the answer. A page whose own `app.version` is lower should be loaded again. It is
-   * undefined before the first answer, and with a gateway of release 0.6.
+   * undefined before the first answer.
    */
   readonly version?: number | undefined;
 }

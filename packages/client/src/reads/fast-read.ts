@@ -14,8 +14,7 @@ import { hasher } from "@narses/crypto";
 
 export interface FastVote {
   readonly from: ReplicaId;
-  /** Undefined for a replica of release 0.2 or earlier, which does not name its epoch. */
-  readonly epoch?: number;
+  readonly epoch: number;
   /** The value holds after each slot from `since` to `seq`. */
   readonly since: number;
   readonly seq: number;
@@ -39,12 +38,12 @@ export function parseVote(from: ReplicaId, answer: unknown): FastVote | string {
   if (typeof answer !== "object" || answer === null) return "the answer is not an object";
   const { epoch, seq, since, digest, result } = answer as Record<string, unknown>;
   if (!isSlot(seq) || !isSlot(since) || since > seq) return "seq and since are not a valid range of slots";
-  if (epoch !== undefined && !isSlot(epoch)) return "epoch is not a number";
+  if (!isSlot(epoch)) return "epoch is not a number";
   if (!(digest instanceof Uint8Array) || digest.length !== 32) return "digest is not 32 bytes";
   if (result !== undefined && !(result instanceof Uint8Array)) return "result is not bytes";
   const hex = toHex(digest);
   if (result !== undefined && toHex(hasher.sha256(result)) !== hex) return "its result does not hash to its digest";
-  return { from, ...(epoch !== undefined && { epoch }), seq, since, digest: hex, result };
+  return { from, epoch, seq, since, digest: hex, result };
 }
 
 /** Returns the result that a quorum agrees on, provided that some vote carries the result's bytes. */
@@ -99,9 +98,8 @@ export function fastRead(options: FastReadOptions): Promise<Agreed | string> {
         );
     };
     const count = (vote: FastVote): void => {
-      const named = vote.epoch ?? epoch.number;
-      if (named > epoch.number) onAhead(vote.from, named);
-      if (named === epoch.number && vote.seq >= epoch.startSeq) votes.push(vote);
+      if (vote.epoch > epoch.number) onAhead(vote.from, vote.epoch);
+      if (vote.epoch === epoch.number && vote.seq >= epoch.startSeq) votes.push(vote);
       else failures.push(`replica ${vote.from} is not in epoch ${epoch.number}`);
     };
     connected.forEach((replica, i) => {

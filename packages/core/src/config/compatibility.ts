@@ -1,6 +1,6 @@
 /**
- * Says which programs can read a configuration. From release 0.6 on, a client skips the parameters that it does not
- * know, and they still count for the cluster id. Every later release must therefore keep these rules:
+ * Says which programs can read a configuration. A client skips the parameters that it does not know, and they still
+ * count for the cluster id. Every release must therefore keep these rules:
  * - A parameter that changes the meaning of a receipt or a quorum has a name that begins with "critical".
  * - Any other new parameter is a number, a boolean or a text. A released parameter never gets further values.
  * - A new field outside `parameters` stops older clients, as a critical parameter does.
@@ -9,9 +9,7 @@ import type { ClusterConfig } from "./config.ts";
 import { IF_NEWER } from "./config-invalid.ts";
 import { NarsesError } from "../errors/errors.ts";
 import { PARAMETER_DEFAULTS } from "./parameters.ts";
-import { isAfter, isSwitchedOn, RELEASES, SWITCHES, type Release } from "./switches.ts";
 
-const FIRST_SKIPPING: Release = "0.6";
 const SKIPPABLE_NAME = /^(?!critical)[a-z][A-Za-z0-9]{0,63}$/;
 
 const isKnown = (name: string): boolean => Object.hasOwn(PARAMETER_DEFAULTS, name);
@@ -48,19 +46,4 @@ export function requireKnownParameters({ parameters }: Pick<ClusterConfig, "para
   const field = `parameters.${unknown}`;
   const message = `${source}: ${field} is unknown, and replicas and mirrors must know every parameter; ${IF_NEWER}`;
   throw new NarsesError("CONFIG_INVALID", message, { source, field });
-}
-
-/** Returns the oldest release whose clients can read all of these configurations, and follow from one to the next. */
-export function releaseNeededBy(...configurations: readonly ClusterConfig[]): Release {
-  const needed = new Set<Release>(configurations.length > 1 ? ["0.2"] : []);
-  for (const { parameters, engine, admins, appVersion, reads, appHash } of configurations) {
-    for (const { name, since } of SWITCHES) {
-      const isSkipped = isAfter(since, FIRST_SKIPPING) && SKIPPABLE_NAME.test(name);
-      if (isSwitchedOn(parameters, name)) needed.add(isSkipped ? FIRST_SKIPPING : since);
-    }
-    if ((engine ?? admins ?? appVersion) !== undefined) needed.add("0.2");
-    if (reads !== undefined) needed.add("0.3");
-    if (appHash !== undefined) needed.add("0.5");
-  }
-  return RELEASES.findLast((release) => needed.has(release)) ?? RELEASES[0];
 }

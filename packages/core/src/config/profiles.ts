@@ -2,7 +2,8 @@
 import type { EngineName } from "./engines.ts";
 import { NarsesError } from "../errors/errors.ts";
 import { DEFAULT_PARAMETERS, type Parameters } from "./parameters.ts";
-import { isAfter, RELEASES, SWITCHES, type Release } from "./switches.ts";
+import { isAfter, RELEASE, RELEASES, type Release } from "./releases.ts";
+import { SWITCHES } from "./switches.ts";
 
 export type Profile = Release | "current";
 
@@ -19,11 +20,7 @@ export function switchesOf(profile: Profile, engine: EngineName | "pbft" = "pbft
 /** Returns all parameters that `init` of this release writes for a small PBFT cluster. */
 export const parametersOf = (profile: Profile): Parameters => ({ ...DEFAULT_PARAMETERS, ...switchesOf(profile) });
 
-function isNewerRelease(name: string): boolean {
-  const isRelease = /^\d{1,4}\.\d{1,4}$/.test(name);
-  const rank = (text: string): number => text.split(".").reduce((sum, part) => sum * 10_000 + Number(part), 0);
-  return isRelease && RELEASES.every((release) => rank(name) > rank(release));
-}
+const isNewerRelease = (name: string): boolean => /^\d{1,4}\.\d{1,4}$/.test(name) && isAfter(name, RELEASE);
 
 /**
  * Checks the name of a profile. `source` is the option or the variable that gave it.

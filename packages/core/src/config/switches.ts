@@ -1,15 +1,9 @@
 /**
- * Declares each parameter that was added after release 0.1. The feature checks, the data format, the profiles and the
+ * Declares each parameter that was added after release 0.1. The profiles, the upgrade and the
  * reference all derive from this table. A released row decides cluster ids and stored results, so it must not change.
  * A new row must keep the rules of `compatibility.ts`.
  */
-
-/** The releases of Narses, from the oldest to the one that this program belongs to. */
-export const RELEASES = ["0.1", "0.2", "0.3", "0.4", "0.5", "0.6", "0.7"] as const;
-export type Release = (typeof RELEASES)[number];
-
-export const isAfter = (release: Release, other: Release): boolean =>
-  RELEASES.indexOf(release) > RELEASES.indexOf(other);
+import type { Release } from "./releases.ts";
 
 /** The optional members of `Parameters`. `PARAMETER_DEFAULTS` does not compile if one is missing here. */
 export type SwitchName =
@@ -38,10 +32,6 @@ export interface Switch {
   readonly current?: boolean | number;
   /** A clause that tells operators what happens in a cluster without the switch. */
   readonly without?: string;
-  /** The name that a replica lists in its status if it knows the switch. */
-  readonly feature?: string;
-  /** The format of a data directory that has seen the switch on. It keeps older releases from misreading the data. */
-  readonly dataFormat?: number;
   /** The only engine whose profiles have the switch. */
   readonly only?: "pbft";
   /** Whether the switch sets the layout of the state, so that no reconfiguration can change it. */
@@ -64,34 +54,27 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
     absent: false,
     current: true,
     without: "subscribers can get an event twice",
-    feature: "events-once",
   },
   stateBits: { since: "0.3", absent: 16, isFixedAtCreation: true, isSetByApplications: true },
-  linear: { since: "0.3", absent: false, feature: "linear" },
-  checkpointRoots: { since: "0.3", absent: false, feature: "checkpoint-roots", isSetByApplications: true },
+  linear: { since: "0.3", absent: false },
+  checkpointRoots: { since: "0.3", absent: false, isSetByApplications: true },
   workMax: {
     since: "0.4",
     absent: 0,
     current: 250_000,
     without: "one expensive request can stall every replica",
-    feature: "work-budget",
-    dataFormat: 2,
   },
   idempotencyMs: {
     since: "0.4",
     absent: 0,
     current: 7 * 86_400_000,
     without: "`submit` refuses its option `idempotencyKey`",
-    feature: "idempotency-keys",
-    dataFormat: 2,
   },
   compactViewChange: {
     since: "0.4",
     absent: false,
     current: true,
     without: "a view change sends every certificate to every replica",
-    feature: "compact-view-change",
-    dataFormat: 2,
     only: "pbft",
   },
   pageLog: {
@@ -99,16 +82,12 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
     absent: false,
     current: true,
     without: "a large state costs many more writes",
-    feature: "page-log",
-    dataFormat: 2,
   },
   executionVersion: {
     since: "0.5",
     absent: 1,
     current: 2,
     without: "a long invalid request can fork the replicas, they notice a fork late, and a primary can starve a client",
-    feature: "execution-version-2",
-    dataFormat: 3,
   },
   idempotencyKeysMax: { since: "0.5", absent: 0 },
   pageSplitBytes: {
@@ -116,10 +95,8 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
     absent: 0,
     current: 8_192,
     without: "one client can fill a page of the state, and each key costs more as the state grows",
-    feature: "split-pages",
-    dataFormat: 3,
   },
-  admitsByParty: { since: "0.7", absent: false, feature: "parties", dataFormat: 4 },
+  admitsByParty: { since: "0.7", absent: false },
 };
 
 export const SWITCHES: readonly Switch[] = Object.entries(TABLE).map(([name, row]) => ({

@@ -52,7 +52,7 @@ export const ERROR_CODES = [
   "EPOCH_STALE", // the plan is not for the next epoch
   "KEY_REUSED", // a joining replica has a key that the cluster has used before
   "NOT_READY", // the preflight check failed; `data.objections` lists the problems
-  "PROGRAM_OLD", // a replica's program lacks a feature that the operation needs
+  "PROGRAM_OLD", // a replica's program cannot follow the plan
   "DATA_MISSING", // the directory holds no blocks
   "ARCHIVE_GAP", // the replicas have pruned blocks that the archive lacks
   "ARCHIVE_INVALID", // a file of the archive is damaged or missing

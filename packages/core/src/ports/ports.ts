@@ -358,11 +358,8 @@ export interface BlockStore {
 export interface ClientConnection {
   /** A name for the connection in log lines. */
   readonly label: string;
-  /**
-   * The release that the client claims, such as "0.6". It is null for releases up to 0.5, which name none, and absent if
-   * the transport has no handshake.
-   */
-  readonly release?: string | null;
+  /** The release that the client claims. It is absent if the transport has no handshake. */
+  readonly release?: string | undefined;
   /** Queues a frame. Returns false if the queue is full and the frame was dropped. */
   send(frame: Uint8Array): boolean;
   /** Ends the connection; the client may dial again. Without this method the replica can only refuse its requests. */

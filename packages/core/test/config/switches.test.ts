@@ -13,34 +13,31 @@ import {
   switchesOf,
 } from "../../src/index.ts";
 
-test("the released switches keep their release, absent value, feature and data format", () => {
+test("the released switches keep their release and their absent value", () => {
   const released = SWITCHES.filter(({ since }) => !isAfter(since, "0.6"));
-  expect(released.map((row) => [row.name, row.since, LATER_PARAMETERS[row.name], row.feature, row.dataFormat])).toEqual(
-    [
-      ["orderedKeys", "0.2", false, undefined, undefined],
-      ["leaseTicks", "0.2", 0, undefined, undefined],
-      ["eventsOnce", "0.3", false, "events-once", undefined],
-      ["stateBits", "0.3", 16, undefined, undefined],
-      ["linear", "0.3", false, "linear", undefined],
-      ["checkpointRoots", "0.3", false, "checkpoint-roots", undefined],
-      ["workMax", "0.4", 0, "work-budget", 2],
-      ["idempotencyMs", "0.4", 0, "idempotency-keys", 2],
-      ["compactViewChange", "0.4", false, "compact-view-change", 2],
-      ["pageLog", "0.4", false, "page-log", 2],
-      ["executionVersion", "0.5", 1, "execution-version-2", 3],
-      ["idempotencyKeysMax", "0.5", 0, undefined, undefined],
-      ["pageSplitBytes", "0.5", 0, "split-pages", 3],
-    ],
-  );
+  expect(released.map((row) => [row.name, row.since, LATER_PARAMETERS[row.name]])).toEqual([
+    ["orderedKeys", "0.2", false],
+    ["leaseTicks", "0.2", 0],
+    ["eventsOnce", "0.3", false],
+    ["stateBits", "0.3", 16],
+    ["linear", "0.3", false],
+    ["checkpointRoots", "0.3", false],
+    ["workMax", "0.4", 0],
+    ["idempotencyMs", "0.4", 0],
+    ["compactViewChange", "0.4", false],
+    ["pageLog", "0.4", false],
+    ["executionVersion", "0.5", 1],
+    ["idempotencyKeysMax", "0.5", 0],
+    ["pageSplitBytes", "0.5", 0],
+  ]);
 });
 
 test("the last release is that of this program", () => {
   expect(RELEASES.at(-1)).toBe(manifest.version.split(".").slice(0, 2).join("."));
 });
 
-test("release 0.6 adds no parameter, because clients of release 0.5 could not read it", () => {
-  expect(SWITCHES.filter(({ since }) => since === "0.6")).toEqual([]);
-  expect(parametersOf("0.6")).toEqual(parametersOf("0.5"));
+test("releases compare by their numbers, and a patch makes no later release", () => {
+  expect([isAfter("0.10", "0.9"), isAfter("1.0", "0.99"), isAfter("0.8.1", "0.8")]).toEqual([true, true, false]);
 });
 
 test("a switch is off when it is omitted or has its absent value", () => {

@@ -19,7 +19,7 @@ const keyNeeded = (): HttpError =>
   new HttpError(
     401,
     "KEY_NEEDED",
-    "in this cluster every request names a key; use connectGateway of release 0.7, or a token with a key of its own",
+    "in this cluster every request names a key; use connectGateway, or a token with a key of its own",
   ).withHeader("www-authenticate", "Bearer");
 
 const mirrorNeeded = (): HttpError =>

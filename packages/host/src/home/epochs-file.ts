@@ -6,9 +6,9 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isSwitchedOn, NarsesError, requireKnownParameters, SWITCHES, type ClusterConfig } from "@narses/core";
+import { NarsesError, requireKnownParameters, type ClusterConfig } from "@narses/core";
 import { Epochs } from "@narses/client";
-import { nodeFileSystem, raiseDataFormat, replaceFile } from "@narses/storage";
+import { nodeFileSystem, replaceFile } from "@narses/storage";
 
 const DIRECTORY = "epochs";
 const pathOf = (directory: string, epoch: number): string => join(directory, DIRECTORY, `${epoch}.link`);
@@ -103,21 +103,12 @@ export interface LinkStore {
 export const hasStoredLink = ({ dataDirectory, markerDirectory }: LinkStore, epoch: number): boolean =>
   [dataDirectory, markerDirectory].some((directory) => read(pathOf(directory, epoch)) !== undefined);
 
-/** An older release would skip a link with a switch that it lacks, and then take the later data for damage. */
-function dataFormatOf({ parameters, appHash }: ClusterConfig): number {
-  const on = SWITCHES.filter(({ name }) => isSwitchedOn(parameters, name));
-  return Math.max(appHash === undefined ? 1 : 3, ...on.map(({ dataFormat = 1 }) => dataFormat));
-}
-
 /**
  * Writes every link of `epochs` that is missing or damaged in either directory. The links are durable on return.
- * It first raises the format of the data directory to the one that these epochs need.
  * @throws NarsesError DISK_FAILED
  */
 export function keepLinks({ epochs, dataDirectory, markerDirectory }: LinkStore): void {
   const first = epochs.first.cluster.epoch;
-  const known = Array.from({ length: epochs.count }, (_, i) => epochs.of(first + i) ?? epochs.current);
-  raiseDataFormat(dataDirectory, Math.max(...known.map(({ cluster }) => dataFormatOf(cluster))));
   const intact = foundIntact.get(epochs);
   foundIntact.delete(epochs);
   for (let epoch = first + 1; epoch < first + epochs.count; epoch++) {

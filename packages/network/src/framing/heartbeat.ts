@@ -6,12 +6,8 @@
  *   flags       u8; bit 0: another live process uses the receiver's key
  *   time        u48, big-endian, Unix milliseconds
  *   addresses   JSON
- *
- * A process of release 0.1 drops the connection if it receives a heartbeat other than an empty frame. A process that
- * understands heartbeats signals this in its instance id, which release 0.1 only compares for equality.
  */
-import { fromHex, RELEASES, toHex } from "@narses/core";
-import { INSTANCE_BYTES } from "./hello.ts";
+import { fromHex } from "@narses/core";
 import {
   ADDRESS_BYTES_MAX,
   decodeAddresses,
@@ -19,9 +15,8 @@ import {
   type AddressMap,
 } from "../connections/moved-addresses.ts";
 
-/** "beat/1" in hex. A random instance id of release 0.1 ends in these bytes with probability 2^-48. */
-const MARK = "626561742f31";
-const MARK_BYTES = fromHex(MARK);
+/** "beat/1" in hex. */
+const MARK_BYTES = fromHex("626561742f31");
 const FIXED_BYTES = MARK_BYTES.length + 7;
 export const HEARTBEAT_BYTES_MAX: number = FIXED_BYTES + ADDRESS_BYTES_MAX;
 
@@ -32,23 +27,6 @@ export interface Heartbeat {
   /** The addresses of replicas that have moved. On its own link, a replica sends its own listen addresses instead. */
   readonly moved: AddressMap;
 }
-
-/** "rel/" in hex. The two numbers of a release follow it. */
-const RELEASE_MARK = "72656c2f";
-
-/** A process names its release in its instance id, which every release accepts. Four random bytes tell copies apart. */
-export function newInstance(): string {
-  const named = RELEASE_MARK + toHex(Uint8Array.from(RELEASES.at(-1)?.split(".") ?? [], Number));
-  const randomBytes = INSTANCE_BYTES - named.length / 2 - MARK_BYTES.length;
-  return named + toHex(crypto.getRandomValues(new Uint8Array(randomBytes))) + MARK;
-}
-
-/** Returns null for a client of a release up to 0.5, and for a replica of a release up to 0.6. */
-export const releaseIn = (instance: string): string | null =>
-  instance.startsWith(RELEASE_MARK) ? fromHex(instance.slice(RELEASE_MARK.length)).subarray(0, 2).join(".") : null;
-
-/** Returns whether the process with this instance id understands heartbeats. */
-export const takesHeartbeats = (instance: string): boolean => instance.endsWith(MARK);
 
 export const isHeartbeat = (frame: Uint8Array): boolean =>
   frame[0] === MARK_BYTES[0] &&

@@ -5,7 +5,8 @@
  *
  *   magic 4 · version u16 · role u8 · cluster id 32 · epoch u32 · replica u16 · instance 16 · suite length u8 · suite
  */
-import { fromHex, rejection, toHex, type Digest, type Rejection } from "@narses/core";
+import { fromHex, isAfter, OLDEST_PEER, RELEASE, rejection, toHex, type Digest, type Rejection } from "@narses/core";
+import { INSTANCE_BYTES, releaseIn } from "./instance.ts";
 
 export const PROTOCOL_VERSION = 1;
 export const REPLICA_PROTOCOL = "/narses/replica/1";
@@ -15,10 +16,9 @@ export const CLIENT_PROTOCOL = "/narses/client/1";
 export const HELLO_BYTES_MAX = 128;
 
 const MAGIC = 0x4e_52_53_53; // "NRSS"
-const FIXED_BYTES = 4 + 2 + 1 + 32 + 4 + 2 + 16 + 1;
+const FIXED_BYTES = 4 + 2 + 1 + 32 + 4 + 2 + INSTANCE_BYTES + 1;
 /** The longest name of a signature suite in a handshake. A longer one is refused. */
 const SUITE_BYTES_MAX = 32;
-export const INSTANCE_BYTES = 16;
 const NO_REPLICA = 0xffff;
 
 export type Role = "replica" | "client";
@@ -30,7 +30,7 @@ export interface Hello {
   readonly epoch: number;
   /** Sender's replica id; undefined for clients. */
   readonly replica: number | undefined;
-  /** A random id in hex, drawn at each start of a process. It distinguishes a restarted peer from a slow one. */
+  /** The id of the sending process in hex, which also names its release. */
   readonly instance: string;
   readonly signatureSuite: string;
 }
@@ -110,6 +110,18 @@ export function decodeEpochMark(frame: Uint8Array): number | undefined {
   return view.getUint32(0) === MAGIC ? view.getUint32(4) : undefined;
 }
 
+function isTooOld({ instance }: Hello): boolean {
+  const release = releaseIn(instance);
+  return release === undefined || isAfter(OLDEST_PEER, release);
+}
+
+/**
+ * Returns the handshake with which to answer `theirs`. A process that is too old has no way to receive a reason, but it
+ * shows a signature suite that differs from its own. The advice therefore takes the place of the suite.
+ */
+export const answerTo = (theirs: Hello, own: Hello): Hello =>
+  isTooOld(theirs) ? { ...own, signatureSuite: `upgrade-this-Narses-to-${RELEASE}` } : own;
+
 /** Returns whether `theirs` comes from a replica of this cluster that is in a later epoch. */
 export const isAhead = (own: Hello, theirs: Hello): boolean =>
   theirs.role === "replica" && theirs.clusterId === own.clusterId && theirs.epoch > own.epoch;
@@ -126,6 +138,11 @@ export function helloMismatch(
   const differs = (field: string, got: unknown, want: unknown): Rejection =>
     rejection("SENDER_MISMATCH", `handshake: ${field} is ${String(got)}, expected ${String(want)}`);
   if (theirs.role !== expected.role) return differs("role", theirs.role, expected.role);
+  if (isTooOld(theirs)) {
+    const problem = `it runs a release of Narses before ${OLDEST_PEER}, which ${RELEASE} does not work with`;
+    const advice = theirs.role === "client" ? "upgrade it" : "stop all replicas, and upgrade them together";
+    return rejection("SENDER_MISMATCH", `handshake: ${problem}; ${advice}`);
+  }
   if (theirs.signatureSuite !== own.signatureSuite)
     return differs("signature suite", theirs.signatureSuite, own.signatureSuite);
   // The epoch is checked before the cluster id, because it gives the more useful message.

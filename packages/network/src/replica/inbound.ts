@@ -10,6 +10,7 @@ import { ignore, reset } from "../connections/describe.ts";
 import { HEARTBEAT_BYTES_MAX } from "../framing/heartbeat.ts";
 import {
   CLIENT_PROTOCOL,
+  answerTo,
   decodeHello,
   encodeHello,
   helloMismatch,
@@ -19,7 +20,7 @@ import {
   type Hello,
   type Role,
 } from "../framing/hello.ts";
-import { releaseIn } from "../framing/heartbeat.ts";
+import { releaseIn } from "../framing/instance.ts";
 import { Budget } from "../limits.ts";
 import type { Member } from "../connections/members.ts";
 import { newCounters, FramedStream, type Counters, type StreamContext } from "../connections/framed-stream.ts";
@@ -46,7 +47,7 @@ interface InboundOptions {
   readonly onReplica: (member: Member, framed: FramedStream, instance: string) => void;
   readonly onReplicaFrame: (member: Member, frame: Uint8Array) => void;
   /** Builds the heartbeat for the process with this instance id. `member` is undefined for a client. */
-  readonly heartbeatFor: (member: Member | undefined, instance: string) => Uint8Array;
+  readonly heartbeatFor: (member: Member | undefined) => Uint8Array;
   readonly onHeartbeat: (member: Member, frame: Uint8Array, from: Multiaddr) => void;
   readonly onReplicaGone: (member: Member, framed: FramedStream, reason: string) => void;
   readonly onClientFrame: (client: ClientConnection, frame: Uint8Array) => void;
@@ -230,7 +231,6 @@ export class Inbound {
   #greetReplica(member: Member, stream: Stream, connection: Connection): void {
     const { context } = this.#options;
     let open = false;
-    let instance = "";
     const framed = new FramedStream(
       context,
       {
@@ -238,7 +238,7 @@ export class Inbound {
         stream,
         counters: this.#options.countersOf(member),
         // Nothing but the handshake and heartbeats goes back on a replica's sending connection.
-        heartbeat: () => this.#options.heartbeatFor(member, instance),
+        heartbeat: () => this.#options.heartbeatFor(member),
         queueBytesMax: 2 * HEARTBEAT_BYTES_MAX,
         sendBytesMax: HEARTBEAT_BYTES_MAX,
         onClose: (reason, byPeer) => {
@@ -252,11 +252,10 @@ export class Inbound {
       const theirs = this.#check(framed, frame, "replica", member);
       if (theirs === undefined) return;
       open = true;
-      ({ instance } = theirs);
       framed.open(context.limits.replicaFrameBytesMax);
       framed.onFrame = (next) => this.#options.onReplicaFrame(member, next);
       framed.onHeartbeat = (next) => this.#options.onHeartbeat(member, next, connection.remoteAddr);
-      this.#options.onReplica(member, framed, instance);
+      this.#options.onReplica(member, framed, theirs.instance);
       framed.beat();
     };
   }
@@ -265,7 +264,6 @@ export class Inbound {
     const { context, onClientFrame, onClientGone } = this.#options;
     const label = `${hostOf(connection)} ${shortId(connection.remotePeer)}`;
     let client: ClientConnection | undefined;
-    let instance = "";
     const framed = new FramedStream(
       context,
       {
@@ -276,7 +274,7 @@ export class Inbound {
         queueBudget: this.#queueBudget,
         partialBudget: this.#partialBudget,
         sendBytesMax: context.limits.replicaFrameBytesMax,
-        heartbeat: () => this.#options.heartbeatFor(undefined, instance),
+        heartbeat: () => this.#options.heartbeatFor(undefined),
         onClose: (reason, byPeer) => {
           this.#clients.delete(framed);
           this.#options.logger.debug({ client: label, reason }, `client ${label} left: ${reason}`);
@@ -289,11 +287,10 @@ export class Inbound {
     framed.onFrame = (frame) => {
       const theirs = this.#check(framed, frame, "client", undefined);
       if (theirs === undefined) return;
-      ({ instance } = theirs);
       const close = (reason: string): void => void framed.finish(reason);
       const opened: ClientConnection = {
         label,
-        release: releaseIn(instance),
+        release: releaseIn(theirs.instance),
         send: (next) => framed.send(next),
         close,
       };
@@ -314,7 +311,7 @@ export class Inbound {
     const decoded = decodeHello(frame);
     const expected = { role, replica: member?.replica };
     const refusal: Rejection | undefined = decoded.ok ? helloMismatch(own, decoded.hello, expected) : decoded.rejection;
-    framed.send(encodeHello(own));
+    framed.send(encodeHello(decoded.ok ? answerTo(decoded.hello, own) : own));
     if (decoded.ok && refusal === undefined) return decoded.hello;
     if (decoded.ok && role === "replica" && isAhead(own, decoded.hello)) this.#options.onAhead();
     void framed.finish(refusal?.detail ?? "handshake");

@@ -57,8 +57,6 @@ export interface PeerState extends Readonly<Counters> {
   readonly copied?: boolean;
   /** True when the peer reports that another live process uses this replica's key. */
   readonly saysCopied?: boolean;
-  /** The release that the peer claims to run, such as "0.7". It is null for 0.6 and older, which claim none. */
-  readonly release?: string | null | undefined;
 }
 
 export interface NetworkTransport extends Transport {

@@ -15,14 +15,8 @@ import {
   type TransportHandlers,
 } from "@narses/core";
 import { ignore, shielded } from "../connections/describe.ts";
-import {
-  decodeHeartbeat,
-  encodeHeartbeat,
-  HEARTBEAT_BYTES_MAX,
-  newInstance,
-  releaseIn,
-  takesHeartbeats,
-} from "../framing/heartbeat.ts";
+import { decodeHeartbeat, encodeHeartbeat, HEARTBEAT_BYTES_MAX } from "../framing/heartbeat.ts";
+import { newInstance } from "../framing/instance.ts";
 import {
   decodeEpochMark,
   encodeEpochMark,
@@ -47,7 +41,7 @@ import {
 } from "../connections/moved-addresses.ts";
 import type { LastingTransport, PeerState, TransportOptions } from "./transport-types.ts";
 import { Clock, Turn } from "../connections/turn.ts";
-import { PING, type StreamContext } from "../connections/framed-stream.ts";
+import type { StreamContext } from "../connections/framed-stream.ts";
 
 /**
  * A connection from a peer in another epoch is closed after this time. Each new handshake then shows the lagging side
@@ -214,7 +208,6 @@ class Libp2pTransport implements LastingTransport {
       clockAheadMs: heartbeats.aheadMs,
       copied: instances.areTwo(ms),
       saysCopied: heartbeats.saysCopied(ms),
-      release: link?.instance === undefined ? undefined : releaseIn(link.instance),
     }));
   }
 
@@ -306,8 +299,7 @@ class Libp2pTransport implements LastingTransport {
       logger: this.#logger,
       onUp: (instance) => {
         this.#identify(peer, instance);
-        if (takesHeartbeats(instance))
-          peer.link?.send(this.#heartbeat(peer, new Map([[this.#options.self, this.addresses().map(withoutKey)]])));
+        peer.link?.send(this.#heartbeat(peer, new Map([[this.#options.self, this.addresses().map(withoutKey)]])));
         const address = peer.link?.place;
         this.#storeAddress(member.replica, address);
         if (address !== undefined) {
@@ -355,8 +347,7 @@ class Libp2pTransport implements LastingTransport {
         peer.link?.poke();
         this.#update(peer);
       },
-      heartbeatFor: (member, instance) => {
-        if (!takesHeartbeats(instance)) return PING;
+      heartbeatFor: (member) => {
         const elsewhere = [...this.#peers.values()].flatMap((peer): [number, string[]][] =>
           peer.link?.place === undefined ? [] : [[peer.member.replica, [peer.link.place]]],
         );

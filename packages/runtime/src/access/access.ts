@@ -179,8 +179,7 @@ export class Access {
     const challenge = this.#challenges.get(connection) ?? crypto.getRandomValues(new Uint8Array(CHALLENGE_BYTES));
     this.#challenges.set(connection, challenge);
     const problem = "this cluster restricts reading, and the connection has not proved a key";
-    const advice = "Use a client that is newer than release 0.2, which proves its key by itself";
-    return new CallError(PROOF_REQUIRED, `${problem}. ${advice}`, { challenge });
+    return new CallError(PROOF_REQUIRED, problem, { challenge });
   }
 
   #isSigned(challenge: Uint8Array, publicKey: Uint8Array, signature: Uint8Array): boolean {

@@ -56,8 +56,6 @@ import type { Reads } from "../reads/reads.ts";
 import type { Snapshots } from "../reads/snapshots.ts";
 import { serveCalls, type Method, type ServingOptions } from "./serve-calls.ts";
 import type { Supervisor } from "../supervision/supervisor.ts";
-import type { EpochCheck } from "../old-clients/epoch-check.ts";
-import type { Sightings } from "../old-clients/sightings.ts";
 import type { Halt } from "../base/halt.ts";
 
 export interface ControlOptions extends TraceCallOptions, ServingOptions {
@@ -68,8 +66,6 @@ export interface ControlOptions extends TraceCallOptions, ServingOptions {
   readonly executor: Executor;
   readonly admission: Pick<AdmissionControl, "isOpen">;
   readonly connections: ClientConnections;
-  readonly epochCheck: Pick<EpochCheck, "epochToReport">;
-  readonly sightings: Pick<Sightings, "named">;
   readonly app: StateMachine;
   /** True if the cluster keeps an ordered index of the application's keys. */
   readonly ordered: boolean;
@@ -172,14 +168,12 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
         requireState(options);
         const evidence = access.hasProved(connection, client as ClientId) ? "proven" : "named";
         connections.attach(connection, client as ClientId, evidence);
-        options.sightings.named(connection, client as ClientId, access.isRestricted);
         await options.recovered?.();
         const open = session === undefined ? undefined : admission.isOpen({ client: client as ClientId, session });
-        const epoch = options.epochCheck.epochToReport(connection, options.epochs?.current.cluster.epoch ?? 0);
         return {
           seq: executor.head.header.seq,
           ...(open !== undefined && { open }),
-          ...(options.epochs?.current.previous !== undefined && { epoch }),
+          ...(options.epochs?.current.previous !== undefined && { epoch: options.epochs.current.cluster.epoch }),
         };
       },
     ],

@@ -20,6 +20,7 @@ import type { Scheduler } from "../base/scheduler.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import { createStallTolerantShare, type TimeShare } from "../base/time-share.ts";
 import type { Access } from "../access/access.ts";
+import type { EpochCheck } from "../access/epoch-check.ts";
 import { HAND_OVER_CALL } from "../epochs/hand-over-call.ts";
 import { CallError } from "../base/call-error.ts";
 
@@ -53,6 +54,8 @@ export interface ServingOptions {
   /** Absent only on a joining replica, which serves no data. */
   readonly access?: Pick<Access, "admit" | "refusal" | "onRevoked"> &
     Partial<Pick<Access, "appliesPlans" | "noteRefused">>;
+  /** Absent only on a joining replica too. */
+  readonly epochCheck?: Pick<EpochCheck, "refusal">;
   /** Snapshots have their own share of time. A joining replica serves none. */
   readonly snapshots?: { readonly time: TimeShare };
   readonly scheduler: Pick<Scheduler, "after">;
@@ -133,6 +136,8 @@ class CallServer implements Control {
   call(connection: ClientConnection, call: Call): void {
     this.#options.counters.calls++;
     if (call.method === AUTHENTICATE_CALL) return this.#answerAtOnce(connection, call);
+    const outdated = this.#options.epochCheck?.refusal(connection, { type: "call", ...call });
+    if (outdated !== undefined) return this.#fail(connection, call, outdated);
     const refusal = this.#options.access?.admit(connection);
     if (refusal === undefined) return this.#begin(connection, call, this.#byMethod.get(call.method) ?? this.#readers);
     if (this.#isForPlan(connection, call)) return this.#begin(connection, call, this.#readers);

@@ -97,9 +97,9 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly epoch: number;
   /** The versions of the state machine's rules that this program supports. Absent if no program was loaded. */
   readonly appVersions?: AppVersions;
-  /** The features of this replica's program (see `FEATURES`). Releases up to 0.2 omit this field. */
+  /** The features of this replica's program (see `FEATURES`). */
   readonly features?: readonly string[];
-  /** The release of Narses that this replica runs. Releases up to 0.3 omit this field. */
+  /** The release of Narses that this replica runs. */
   readonly release?: string;
   /** The cluster from whose state this cluster was restored. Absent if this cluster began with its own genesis. */
   readonly restoredFrom?: Origin;
@@ -154,7 +154,7 @@ export interface ReplicaStatus extends IntegrityStatus {
   /** The ranges of blocks that this replica lacks. `backfill` shows the progress of fetching them, highest first. */
   readonly blockGaps: readonly BlockGap[];
   readonly backfill: BackfillStatus | null;
-  /** The blocks that this replica holds, and those that its setting keeps. Releases up to 0.5 do not report this. */
+  /** The blocks that this replica holds, and those that its setting keeps. */
   readonly history?: {
     readonly held: readonly { readonly first: number; readonly last: number }[];
     /** The first block that `keepBlocks` keeps. `keepsAll` is true if the replica never prunes. */
@@ -178,7 +178,7 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly notices?: readonly Notice[];
   /** The plans that wait in this replica's mailbox. Absent if there are none. */
   readonly plans?: readonly WaitingPlan[];
-  /** How much the cluster has used of each limit that it can reach with age. Releases up to 0.6 omit this field. */
+  /** How much the cluster has used of each limit that it can reach with age. */
   readonly limits?: readonly NonNullable<Notice["limit"]>[];
   /** The signers for which the state holds the most idempotency keys, at most eight. Absent if it counts none. */
   readonly idempotencyKeys?: readonly { readonly publicKey: string; readonly keys: number }[];

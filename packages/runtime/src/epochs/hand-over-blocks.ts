@@ -3,9 +3,8 @@
  * cluster serves meanwhile, and a faulty replica gains nothing by dragging this out.
  */
 import type { Logger, ReplicaId } from "@narses/core";
-import { PROOF_REQUIRED, type Membership } from "@narses/client";
+import type { Membership } from "@narses/client";
 import { decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
-import * as z from "zod";
 import {
   CALL_RESULT_BYTES_MAX,
   HAND_OVER_LOG_MS,
@@ -14,17 +13,7 @@ import {
   HAND_OVER_REPEAT_MS_MAX,
 } from "../limits.ts";
 import type { BlockRequest } from "../transfer/block-donors.ts";
-import {
-  blocksText,
-  fetchersIn,
-  holdersNeeded,
-  KEEPS_NOTHING,
-  keptBy,
-  notHandedOver,
-  unionOf,
-  type Holdings,
-  type Spread,
-} from "../transfer/holdings.ts";
+import { blocksText, fetchersIn, holdersNeeded, keptBy, notHandedOver, unionOf, type Holdings, type Spread } from "../transfer/holdings.ts";
 import type { BlockOffer } from "./block-offer.ts";
 import { HAND_OVER_CALL, handOverAnswer } from "./hand-over-call.ts";
 import type { HandOver } from "./hand-over.ts";
@@ -44,9 +33,6 @@ interface Member {
   repeatMs: number;
   timer: unknown;
 }
-
-/** Releases up to 0.5 refuse the call in one of these ways. They take no blocks from a replica that has left. */
-const oldRefusal = z.object({ code: z.enum(["METHOD_UNKNOWN", PROOF_REQUIRED]) });
 
 /** Resolves when the blocks are handed over, when a later epoch is known, or when the signal is aborted. */
 export const handOverBlocks = (options: Options): Promise<void> => new BlockHandOver(options).run();
@@ -130,7 +116,7 @@ class BlockHandOver {
     const payload = decodePayload(decoded.value.value, { ...PAYLOAD_LIMITS, bytesMax: CALL_RESULT_BYTES_MAX });
     const value = payload.ok ? payload.value : undefined;
     const answer = handOverAnswer.safeParse(value).data;
-    member.holdings = oldRefusal.safeParse(value).success ? KEEPS_NOTHING : answer?.holdings;
+    member.holdings = answer?.holdings;
     if (this.#follows(answer?.links ?? []) || this.#open().length === 0) return this.#finish();
     if (answer === undefined || answer.requests.length === 0) this.#greetAfter(member, HAND_OVER_POLL_MS);
     else this.#deliver(member, answer.requests).catch(this.#fail);

@@ -23,7 +23,7 @@ export interface HandOverAnswer {
   readonly requests: readonly BlockRequest[];
   /** The first page of the links after the epoch that the caller has named. */
   readonly links: readonly Uint8Array[];
-  /** How many blocks of this caller have failed their check, and why the last one did. Release 0.6 omits it. */
+  /** How many blocks of this caller have failed their check, and why the last one did. */
   readonly refused?: Refused | undefined;
 }
 

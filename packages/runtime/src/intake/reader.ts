@@ -30,8 +30,7 @@ import type { Item } from "./inbox.ts";
 import type { LogLimiter } from "../telemetry/log.ts";
 import type { Incidents } from "../telemetry/incidents.ts";
 import type { Replies } from "../replies/replies.ts";
-import type { EpochCheck } from "../old-clients/epoch-check.ts";
-import type { Sightings } from "../old-clients/sightings.ts";
+import type { EpochCheck } from "../access/epoch-check.ts";
 import type { Verifier } from "./verify.ts";
 
 export interface ReaderOptions {
@@ -43,8 +42,7 @@ export interface ReaderOptions {
   readonly replies: Pick<Replies, "resend" | "refuse">;
   readonly control: Control;
   readonly access: Pick<Access, "admitBundle">;
-  readonly epochCheck: Pick<EpochCheck, "onCall" | "holds" | "refusal">;
-  readonly sightings: Pick<Sightings, "signed">;
+  readonly epochCheck: Pick<EpochCheck, "holds" | "refusal">;
   /** Handles the messages of state transfer, and the reports of blocks. The engine never sees them. */
   readonly state: { message(from: ReplicaId, message: StateMessage): void };
   /** Collects the signatures that end an epoch. Present only if the engine does not certify checkpoints itself. */
@@ -200,24 +198,25 @@ function readClient(options: ReaderOptions, connection: ClientConnection, frame:
     );
     return [];
   }
+  const isHeld = options.epochCheck.holds(connection, decoded.value, frame);
   if (decoded.value.type === "request") {
     const { bundle } = decoded.value;
-    const asked = options.epochCheck.holds(connection, frame) ? [] : request(options, connection, bundle);
+    const asked = isHeld ? [] : request(options, connection, bundle);
     // A compact proposal may be waiting for this bundle. It gets the bundle even if admission has refused it, because
     // the cluster decides what is executed, and not the limits of one replica.
     return options.assembly.awaits(bundle.digest)
       ? [...handleAssembled(options, options.assembly.bundle(bundle, false)), ...asked]
       : asked;
   }
-  options.epochCheck.onCall(connection, decoded.value);
-  control.call(connection, decoded.value);
+  if (!isHeld) control.call(connection, decoded.value);
   return [];
 }
 
 function request(options: ReaderOptions, connection: ClientConnection, bundle: Bundle): readonly Input[] {
   const { access, admission, counters, replies, limiter, logger } = options;
   // A bundle proves nothing about its connection, because anybody can replay one to get its results.
-  const refusal = access.admitBundle(connection, bundle) ?? options.epochCheck.refusal(connection);
+  const refusal =
+    access.admitBundle(connection, bundle) ?? options.epochCheck.refusal(connection, { type: "request", bundle });
   if (refusal !== undefined) {
     count(counters.refused, refusal.code);
     replies.refuse(connection, bundle.digest, refusal.code, refusal.message);
@@ -226,7 +225,6 @@ function request(options: ReaderOptions, connection: ClientConnection, bundle: B
   const admitted = admission.request(connection, bundle);
   switch (admitted.type) {
     case "order":
-      options.sightings.signed(connection, bundle.client, bundle.publicKey);
       if (admitted.isUrgent) return [{ type: "request", bundle: admitted.bundle, isUrgent: true }];
       return [{ type: "request", bundle: admitted.bundle }];
     case "waiting":

@@ -38,8 +38,6 @@ export interface FairShareOptions {
   readonly parameters: Pick<Parameters, "requestTimeoutTicks">;
   readonly nowMs: () => number;
   readonly leads: () => boolean;
-  /** Returns false while the peers would take a held bundle for a fault of this replica. */
-  readonly mayHold: () => boolean;
   /** Names the payer of a new bundle. Without this function, the bundle's key pays. */
   readonly payerOf?: ((bundle: Bundle, relayedBy: ReplicaId | undefined) => string) | undefined;
   /** Called for a bundle that this replica or the primary may hold back. */
@@ -170,10 +168,9 @@ export class FairShare {
     if (this.#lines.size === 0) return [];
     this.#advance(this.#options.nowMs());
     const inputs: Input[] = [];
-    const mayHold = this.#options.mayHold();
     for (const { tickets } of this.#lines.values()) {
       for (const ticket of tickets) {
-        if (mayHold && !this.#isLight(ticket)) break;
+        if (!this.#isLight(ticket)) break;
         inputs.push(this.#pass(ticket, "light"));
       }
     }

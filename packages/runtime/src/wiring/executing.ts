@@ -215,15 +215,11 @@ function awaitsRules({ cluster, epochs, state }: Ordering["parts"], executedSeq:
 }
 
 function sharesOf({ parts, view, nowMs }: Ordering, pending: PendingBundles, parties: Parties | undefined): FairShare {
-  const { self, cluster, transport } = parts;
-  const olderPeers = (): number =>
-    transport.peers?.().filter(({ connected, release }) => connected && release === null).length ?? 0;
+  const { self, cluster } = parts;
   return new FairShare({
     parameters: cluster.parameters,
     nowMs,
     leads: () => primaryOf(view.current, cluster.replicas.length) === self,
-    // More than f older replicas could depose a primary that holds bundles. Fewer may be lying about their release.
-    mayHold: () => olderPeers() <= cluster.f,
     payerOf: parties && payerAmongParties((key) => parties.of(key).party),
     onHeavy: (digest) => pending.excuse(digest),
   });

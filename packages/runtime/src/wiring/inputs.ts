@@ -88,7 +88,6 @@ export function createInputs(wired: Wired): Inputs {
       inbox.forget(connection);
       wired.connections.forget(connection);
       access.forget(connection);
-      wired.sightings.forget(connection);
       epochCheck.forget(connection);
     },
   };

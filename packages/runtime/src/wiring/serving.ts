@@ -10,8 +10,7 @@ import { untilRecovered } from "../startup/recovery.ts";
 import { abandonCall } from "../calls/abandon-call.ts";
 import type { Executing } from "./executing.ts";
 import type { Ordering } from "./ordering.ts";
-import { EpochCheck } from "../old-clients/epoch-check.ts";
-import { Sightings } from "../old-clients/sightings.ts";
+import { EpochCheck } from "../access/epoch-check.ts";
 
 export interface Serving {
   /** Completes proposals that name large bundles by their digests. */
@@ -20,7 +19,6 @@ export interface Serving {
   readonly observer: Observer & ObserverInputs;
   readonly control: Control;
   readonly epochCheck: EpochCheck;
-  readonly sightings: Sightings;
 }
 
 /** All parts of a replica, connected and not started yet. */
@@ -38,15 +36,13 @@ export function createServing(lower: Ordering & Executing): Serving {
   });
   const decisions = createDecisions({ blocks: parts.blocks, logger: parts.logger, send, stopped: loop.isStopped });
   const observer = observerOf(lower, assembly);
-  const oldClients = oldClientsOf(lower);
-  return { ...oldClients, assembly, decisions, observer, control: controlOf(lower, observer, oldClients) };
+  const epochCheck = epochCheckOf(lower);
+  return { epochCheck, assembly, decisions, observer, control: controlOf(lower, observer, epochCheck) };
 }
 
-type OldClients = Pick<Serving, "epochCheck" | "sightings">;
-
-function oldClientsOf({ parts, replies, inbox, loop, nowMs }: Ordering & Executing): OldClients {
-  const { cluster, epochs, hasher } = parts;
-  const epochCheck = new EpochCheck({
+function epochCheckOf({ parts, replies, inbox, loop }: Ordering & Executing): EpochCheck {
+  const { cluster, epochs } = parts;
+  return new EpochCheck({
     epoch: cluster.epoch,
     epochs,
     refuse: (...refusal) => replies.refuse(...refusal),
@@ -55,13 +51,6 @@ function oldClientsOf({ parts, replies, inbox, loop, nowMs }: Ordering & Executi
       loop.wake();
     },
   });
-  const sightings = new Sightings({
-    cluster,
-    hasher,
-    nowMs,
-    isBehind: (connection) => epochCheck.isBehind(connection),
-  });
-  return { epochCheck, sightings };
 }
 
 function observerOf(lower: Ordering & Executing, assembly: Assembly): Serving["observer"] {
@@ -101,12 +90,12 @@ function observerOf(lower: Ordering & Executing, assembly: Assembly): Serving["o
   });
 }
 
-function controlOf(lower: Ordering & Executing, observer: Observer, oldClients: OldClients): Control {
+function controlOf(lower: Ordering & Executing, observer: Observer, epochCheck: EpochCheck): Control {
   const { cluster, codec, state, blocks, logger, app, localQueries, epochs, trace, evidence, calls } = lower.parts;
   const { hasEnded, events, access, executor, admission, connections, counters, scheduler, nowMs } = lower;
   return createControl({
     ...lower.reads,
-    ...oldClients,
+    epochCheck,
     followers: lower.followers,
     attest: lower.attest,
     supervisor: lower.supervisor,
@@ -138,10 +127,7 @@ function controlOf(lower: Ordering & Executing, observer: Observer, oldClients: 
     halted: () => lower.execution.halted,
     doubt: () => lower.forks.doubt(),
     stopped: lower.loop.isStopped,
-    status() {
-      const seen = oldClients.sightings.report();
-      return { ...observer.status(), ...(seen.length > 0 && { oldClients: seen }) };
-    },
+    status: () => observer.status(),
     why: () => observer.why(),
     recovered: () => untilRecovered(lower.horizon, () => executor.head.header.seq, scheduler),
   });

@@ -19,7 +19,6 @@ export function turnOf(wired: Wired): () => void {
   const read = createReader({
     codec,
     epochCheck: wired.epochCheck,
-    sightings: wired.sightings,
     decodeUnderEarlierLimits: earlierLimitsDecoder(parts.cluster, parts.epochs),
     verifier,
     admission,

@@ -18,6 +18,7 @@ import {
 import { hasher } from "@narses/crypto";
 import type { Assembly } from "../../src/intake/assembly.ts";
 import { digestOf } from "../../../execution/src/executor/executor.ts";
+import { EpochCheck } from "../../src/access/epoch-check.ts";
 
 const utf8 = new TextEncoder();
 
@@ -267,3 +268,6 @@ export function recordingLogger(): Logger & { readonly lines: LogLine[] } {
       void lines.push({ level, fields, message });
   return { lines, debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
 }
+
+export const firstEpochCheck = (): EpochCheck =>
+  new EpochCheck({ epoch: 0, epochs: undefined, refuse: () => undefined, readAgain: () => undefined });

@@ -56,8 +56,6 @@ export class CostReplica {
   /** When the fault first acted, and when it first did so while the replica led. `noteAct` sets both. */
   actedMs: number | undefined;
   actedAsPrimaryMs: number | undefined;
-  /** A fault sets this to claim an older release, beside which its peers hold nothing back. */
-  release: string | null = "0.7";
   /** The engine's own copy of the parameters, which a fault may change. */
   readonly engineParameters: Parameters;
   private readonly world: CostWorld;
@@ -247,12 +245,11 @@ export class CostReplica {
         return isTaken;
       },
       peers: () =>
-        Array.from(this.peers, ([replica, { peer, connected, flow }]) => ({
+        Array.from(this.peers, ([replica, { connected, flow }]) => ({
           replica,
           connected,
           queuedBytes: flow.queuedBytes,
           problem: undefined,
-          release: peer.release,
           ...NO_COUNTS,
         })),
       stop: () => Promise.resolve(this.exit()),

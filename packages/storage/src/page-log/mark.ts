@@ -1,7 +1,6 @@
 /**
- * Marks a database that holds pointers, so that an earlier release refuses it with DATA_VERSION and reports no damage.
- * Every release reads the record "install" first. A marked database always has that record, with format 2. It is
- * otherwise blank unless an install is in progress.
+ * Marks a database that holds pointers into the page log. A marked database always has the record "install", with
+ * format 2. That record is otherwise blank unless an install is in progress.
  */
 import { crc32 } from "node:zlib";
 import { bytesEqual } from "@narses/core";

@@ -3,13 +3,11 @@ import {
   addClusterOptions,
   addMemberCommands,
   argument,
-  collectReports,
   CommandError,
   examples,
   EXIT,
   integerOption,
   refusalOf,
-  refuseOldPrograms,
   table,
   usage,
   visible,
@@ -164,7 +162,6 @@ async function upgrade(
 ): Promise<undefined> {
   if (flags.strict === true) return becomeStrict(context, flags);
   return withLedger(context, flags, async (connection) => {
-    refuseOldPrograms(await collectReports(connection));
     const { result, seq } = await connection.ledger.submit({ type: "rules.set", rules: 2 });
     if (result.rules < RULES) context.output.note(`rules ${RULES} begin with a reconfiguration: ${SWITCH_RULES}`);
     const text = result.replayed
