@@ -81,6 +81,18 @@ importers:
 
   apps/consul:
     dependencies:
+      '@narses/cli':
+        specifier: workspace:*
+        version: link:../../packages/cli
+      '@narses/coordination':
+        specifier: workspace:*
+        version: link:../../packages/coordination
+      '@narses/gateway':
+        specifier: workspace:*
+        version: link:../../packages/gateway
+      '@narses/storage':
+        specifier: workspace:*
+        version: link:../../packages/storage
       dns-packet:
         specifier: 5.6.1
         version: 5.6.1
@@ -154,6 +166,27 @@ importers:
 
   apps/etcd:
     dependencies:
+      '@narses/cli':
+        specifier: workspace:*
+        version: link:../../packages/cli
+      '@narses/coordination':
+        specifier: workspace:*
+        version: link:../../packages/coordination
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@narses/gateway':
+        specifier: workspace:*
+        version: link:../../packages/gateway
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../../packages/host
+      '@narses/network':
+        specifier: workspace:*
+        version: link:../../packages/network
+      '@narses/runtime':
+        specifier: workspace:*
+        version: link:../../packages/runtime
       narses:
         specifier: workspace:*
         version: link:../..
@@ -176,6 +209,22 @@ importers:
       narses:
         specifier: workspace:*
         version: link:../..
+    devDependencies:
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../../packages/host
+      '@narses/network':
+        specifier: workspace:*
+        version: link:../../packages/network
+      '@narses/runtime':
+        specifier: workspace:*
+        version: link:../../packages/runtime
+      '@narses/wire':
+        specifier: workspace:*
+        version: link:../../packages/wire
 
   apps/ledger:
     dependencies:
@@ -185,6 +234,39 @@ importers:
       '@hono/zod-openapi':
         specifier: 1.8.1
         version: 1.8.1(hono@5.0.9)(zod@4.7.3)
+      '@narses/admin':
+        specifier: workspace:*
+        version: link:../../packages/admin
+      '@narses/cli':
+        specifier: workspace:*
+        version: link:../../packages/cli
+      '@narses/client':
+        specifier: workspace:*
+        version: link:../../packages/client
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@narses/crypto':
+        specifier: workspace:*
+        version: link:../../packages/crypto
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../../packages/host
+      '@narses/mirror':
+        specifier: workspace:*
+        version: link:../../packages/mirror
+      '@narses/network':
+        specifier: workspace:*
+        version: link:../../packages/network
+      '@narses/runtime':
+        specifier: workspace:*
+        version: link:../../packages/runtime
+      '@narses/storage':
+        specifier: workspace:*
+        version: link:../../packages/storage
+      '@narses/wire':
+        specifier: workspace:*
+        version: link:../../packages/wire
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
@@ -222,6 +304,15 @@ importers:
 
   apps/zookeeper:
     dependencies:
+      '@narses/cli':
+        specifier: workspace:*
+        version: link:../../packages/cli
+      '@narses/coordination':
+        specifier: workspace:*
+        version: link:../../packages/coordination
+      '@narses/gateway':
+        specifier: workspace:*
+        version: link:../../packages/gateway
       narses:
         specifier: workspace:*
         version: link:../..
@@ -1099,6 +1190,12 @@ importers:
         specifier: workspace:*
         version: link:..
     devDependencies:
+      '@narses/admin':
+        specifier: workspace:*
+        version: link:../packages/admin
+      '@narses/coordination':
+        specifier: workspace:*
+        version: link:../packages/coordination
       '@types/ws':
         specifier: 8.18.2
         version: 8.18.2

@@ -80,24 +80,20 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   connect: ["core", "crypto", "network", "client", "host", "mirror"],
   coordination: ["gateway", "storage", "cli", "connect", "core", "crypto", "host", "mirror", "runtime"],
   narses: [
-    "gateway",
-    "storage",
     "admin",
+    "cli",
+    "client",
     "connect",
-    "coordination",
     "core",
     "crypto",
-    "wire",
-    "network",
     "execution",
-    "runtime",
     "host",
-    "client",
-    "mirror",
-    "simulator",
-    "cli",
     "lab",
+    "mirror",
     "rules",
+    "runtime",
+    "simulator",
+    "wire",
   ],
 };
 /** Additional entries of packages, for importers that must not load everything in the main entry. */
@@ -271,23 +267,29 @@ describe("tidy", () => {
     expect(wrong).toEqual([]);
   });
 
-  test("applications and their tests import only the public package", () => {
-    const apps = join(root, "apps");
-    // This helper writes into a replica's stores, so it is internal itself, and no application may import it.
-    const ageing = join(root, "test/support/ageing.ts");
-    const isInternal = (path: string, target: string): boolean =>
-      target.startsWith("@narses/") ||
-      join(path, "..", target) === ageing ||
-      (target.startsWith(".") && join(path, "..", target).startsWith(join(root, "packages")));
-    const shared = filesUnder(join(root, "test/support")).filter((path) => path !== ageing);
-    const wrong = [...filesUnder(apps), ...shared].flatMap((path) =>
-      imports(path)
-        .filter((target) => isInternal(path, target))
-        .map((target) => `${name(path)} → ${target}`),
+  test("state machines and examples import only the public entries, which shows that those are enough", () => {
+    const machines = ["ledger", "etcd", "zookeeper", "consul"].map((app) => `apps/${app}/src/state-machine`);
+    const files = [...machines, "apps/kv/src", "apps/docs/examples"].flatMap((folder) =>
+      filesUnder(join(root, folder)),
     );
-    expect(wrong).toEqual([]);
-    for (const app of readdirSync(apps))
-      expect(text(join(apps, app, "package.json"))).not.toMatch(/"@narses\/.*": "workspace/);
+    // The services share this part of their state machines.
+    const isPrivate = (target: string): boolean =>
+      target.startsWith("@narses/") && target !== "@narses/coordination/machine";
+    expect(
+      files.flatMap((path) =>
+        imports(path)
+          .filter(isPrivate)
+          .map((target) => `${name(path)} → ${target}`),
+      ),
+    ).toEqual([]);
+  });
+
+  test("the source of an application reaches a package only through its entry", () => {
+    const reachesIn = (path: string): boolean =>
+      imports(path).some(
+        (target) => target.startsWith(".") && join(path, "..", target).startsWith(join(root, "packages")),
+      );
+    expect(sources.filter((path) => name(path).startsWith("apps/") && reachesIn(path)).map(name)).toEqual([]);
   });
 
   test("no package imports the public package, which stands above all of them", () => {

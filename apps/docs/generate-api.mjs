@@ -10,7 +10,7 @@ const { exports } = JSON.parse(readFileSync("package.json", "utf8"));
 const out = "apps/docs/reference/api";
 
 function titleOf({ rawName }) {
-  return TOPIC_TITLES.has(rawName) ? `narses: ${TOPIC_TITLES.get(rawName)}` : `narses/${rawName.replace("-", "/")}`;
+  return TOPIC_TITLES.has(rawName) ? `narses: ${TOPIC_TITLES.get(rawName)}` : `narses/${rawName}`;
 }
 
 /** Checks that each recommended name links to its signature. The test of links cannot see the generated pages. */

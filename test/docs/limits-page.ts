@@ -163,8 +163,8 @@ export function settingSections(): readonly Section[] {
       bounds: parameters.filter(({ name }) => !CHOSEN_PARAMETERS.includes(name)),
     },
     {
-      title: "Options of a transport",
-      intro: "Pass these as `limits` to `createTransport` or `createClientTransport`.",
+      title: "Limits of connections",
+      intro: "These bound the connections of every replica and client.",
       bounds: fields(at("network/src/limits.ts"), "NetworkLimits", "DEFAULT_LIMITS"),
     },
     {

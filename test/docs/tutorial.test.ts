@@ -15,7 +15,7 @@ import {
   type ClusterConfig,
   type RunningReplica,
 } from "narses";
-import { readReceiptFile } from "narses/cli";
+import { readReceiptFile } from "@narses/cli";
 import { simulate } from "narses/simulator";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { app } from "../../apps/docs/examples/auction/app.ts";

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { readArchive } from "narses/admin";
+import { readArchive } from "@narses/admin";
 import { withConnection } from "narses/cli";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";

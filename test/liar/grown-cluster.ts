@@ -4,6 +4,7 @@ import type { runCommandLine } from "@narses/cli";
 import { requestId, seqNum, sessionNumber } from "@narses/core";
 import { deriveReplicaSeeds } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
+import type { TransportContext } from "@narses/host";
 import {
   connect,
   loadCluster,
@@ -12,7 +13,6 @@ import {
   type AppClient,
   type Application,
   type ReplicaOptions,
-  type TransportContext,
 } from "narses";
 import { expect } from "vitest";
 import { Site } from "../../packages/cli/test/site.ts";

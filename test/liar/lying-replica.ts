@@ -6,7 +6,8 @@ import type { ClientConnection, Reply, TransportHandlers } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { createTransport } from "@narses/network";
 import { decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
-import type { ReplicaTransport, TransportContext } from "narses";
+import type { TransportContext } from "@narses/host";
+import type { ReplicaTransport } from "@narses/runtime";
 import { changed, falsified, type Forger, type Lie } from "./forgeries.ts";
 
 type Fields = Record<string, unknown>;

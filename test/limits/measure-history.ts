@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { connect, loadCluster } from "narses";
-import { freePorts } from "narses/cli";
+import { freePorts } from "@narses/cli";
 import { readArchive } from "../../packages/admin/src/archive/files.ts";
 import { SCRUB_FIRST_MS } from "../../packages/host/src/limits.ts";
 import { varint } from "../../packages/storage/src/level/encoding.ts";

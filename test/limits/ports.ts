@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { Duplex } from "node:stream";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import { silentLogger, type Logger } from "narses";
-import { openListener, startServiceGateway } from "narses/coordination";
+import { openListener, startServiceGateway } from "@narses/coordination/gateway";
 import { expect, onTestFinished } from "vitest";
 import { CONSUL } from "../../apps/consul/src/cli/consul-service.ts";
 import * as consul from "../../apps/consul/test/support/in-process.ts";

@@ -2,7 +2,6 @@
 import { defineStateMachine, fetchBlocks, fetchHead, verifyChain, type StateMachine } from "narses";
 import {
   addClusterOptions,
-  integerOption,
   Option,
   registerStart,
   registerStatus,
@@ -13,7 +12,6 @@ import {
   type Product,
   type Register,
 } from "narses/cli";
-import { NULL_DIGEST } from "narses/protocol";
 
 const app: StateMachine = defineStateMachine<unknown, number>({
   apply(_vote, { store }) {
@@ -32,13 +30,13 @@ const product: Product = {
 
 const registerAudit: Register = (program, runner) => {
   const command = addClusterOptions(program.command("audit"), { signs: false, reaches: true }).addOption(
-    new Option("--replica <N>", "the replica to read from").argParser(integerOption(0, 9)).default(0),
+    new Option("--replica <N>", "the replica to read from").argParser(Number).default(0),
   );
   runner.run(command, ({ output }, _args, flags: ClientFlags & { readonly replica: number }) =>
     withConnection(flags, { anonymous: true }, async ({ client, cluster }) => {
       const { seq } = await fetchHead(client, flags.replica);
       const blocks = fetchBlocks(client, { replica: flags.replica, first: 0, last: seq });
-      const { operations } = await verifyChain(blocks, cluster, app, { parent: NULL_DIGEST });
+      const { operations } = await verifyChain(blocks, cluster, app);
       output.result({ operations }, `${operations} operations verified`);
       return undefined;
     }),

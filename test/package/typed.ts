@@ -9,13 +9,7 @@ import {
   type ClusterConfig,
   type ReplicaOptions,
 } from "narses";
-import {
-  connect as connectWith,
-  createClientTransport,
-  clusterIdOf,
-  generateSeed,
-  signingKeyFromSeed,
-} from "narses/client";
+import { connect as connectWith, generateSeed, signingKeyFromSeed } from "narses/client";
 import { simulate } from "narses/simulator";
 
 export const counter = defineStateMachine<{ add: number }, number>({
@@ -33,8 +27,7 @@ export async function main(cluster: ClusterConfig): Promise<number> {
   await using replica = await startReplica(options);
   const client: Client = await connect({ cluster: "./cluster.json", order: "fifo" });
   const { receipt } = await client.submit({ add: 1 });
-  const transport = createClientTransport({ cluster, clusterId: clusterIdOf(cluster) });
-  const other = await connectWith({ cluster, key: signingKeyFromSeed(generateSeed()), transport });
+  const other = await connectWith({ cluster, key: signingKeyFromSeed(generateSeed()) });
   await other.close();
   const { outcome } = await simulate(counter, { seed: 1, operation: (random) => ({ add: random.int(1, 5) }) });
   return outcome === "ok" ? verifyReceipt(receipt, cluster).seq : Number(replica.id);

@@ -2,7 +2,8 @@
 import { join } from "node:path";
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import { connect, defineStateMachine, follow, silentLogger as logger, startReplica } from "narses";
-import { openConnection, startGateway } from "narses/cli";
+import { openConnection } from "@narses/cli";
+import { startGateway } from "narses/cli";
 import { connectGateway } from "narses/client";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { openCaller } from "../../packages/admin/src/cluster/caller.ts";

@@ -2,14 +2,13 @@
  * A Byzantine replica that falsifies its answers to subscribers. It alternates between inventing events and omitting
  * them. Run it as `byzantine-replica.ts HOME`.
  */
-import {
-  createTransport,
-  startReplica,
-  type ClientConnection,
-  type ReplicaTransport,
-  type TransportContext,
-} from "narses";
-import { createCodec, decodePayload, encodePayload, hasher } from "narses/protocol";
+import type { ClientConnection } from "@narses/core";
+import type { TransportContext } from "@narses/host";
+import { createTransport } from "@narses/network";
+import type { ReplicaTransport } from "@narses/runtime";
+import { startReplica } from "narses";
+import { createCodec, decodePayload, encodePayload } from "@narses/wire";
+import { hasher } from "narses/protocol";
 import { app } from "../src/store.ts";
 
 interface Slots {

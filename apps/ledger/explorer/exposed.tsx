@@ -1,5 +1,5 @@
 /** Shows the misbehaviour that replicas detected in others: proofs, which are verified here, and rejected messages. */
-import { ENGINE_TITLES } from "narses/client";
+import { ENGINE_TITLES } from "@narses/core";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { ClusterView, EvidenceView } from "../src/gateway/api.ts";

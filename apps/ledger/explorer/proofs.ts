@@ -1,20 +1,19 @@
 /**
  * Verifies the gateway's responses with the offline verification of `narses/client`, and reports each check separately.
  */
+import { verifyBlockBytes, type FailedCheck } from "@narses/client";
 import {
   bytesEqual,
   Epochs,
-  verifyBlockBytes,
   verifyEvidence,
   verifyReceiptBytes,
   type Block,
   type ClusterConfig,
   type Digest,
-  type FailedCheck,
   type VerifiedEvidence,
   type VerifiedReceipt,
 } from "narses/client";
-import { NULL_DIGEST } from "narses/protocol";
+import { NULL_DIGEST } from "@narses/core";
 import type { Outcome } from "../src/gateway/api.ts";
 
 export interface Check {

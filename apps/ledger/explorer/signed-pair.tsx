@@ -1,6 +1,7 @@
 /** Shows the two signed messages of an equivocation side by side, and marks where they differ. */
 import type { JSX } from "preact";
-import { toHex, type ClusterConfig, type Signed, type SignedBody } from "narses/client";
+import type { SignedBody } from "@narses/core";
+import { toHex, type ClusterConfig, type Signed } from "narses/client";
 import { short } from "./parts.tsx";
 import { epochsOf } from "./proofs.ts";
 

@@ -1,7 +1,8 @@
 /** Holds the user's key and signs operations with it. The key never leaves the browser. */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { fromHex, generateSeed, signingKeyFromSeed, toHex, type ClusterConfig, type SigningKey } from "narses/client";
-import { encodePayload, requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR } from "narses/protocol";
+import { requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR } from "@narses/core";
+import { encodePayload } from "@narses/wire";
 import type { LedgerOperation } from "../src/state-machine/operations.ts";
 import type { ClusterView, Outcome } from "../src/gateway/api.ts";
 import { get, post, Refused } from "./gateway.ts";

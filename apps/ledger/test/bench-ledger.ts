@@ -12,7 +12,8 @@ import {
   type StateMachine,
 } from "narses";
 import { signingKeyFromSeed } from "narses/client";
-import { clientId, requestId, seqNum, type Hasher } from "narses/protocol";
+import { clientId, requestId, seqNum } from "@narses/core";
+import type { Hasher } from "narses/protocol";
 import { createLedger, type Ledger } from "../src/state-machine/machine.ts";
 import { RULES } from "../src/state-machine/rules.ts";
 import type { LedgerOperation, LedgerQuestion } from "../src/state-machine/operations.ts";

@@ -3,16 +3,10 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import {
-  codecOf,
-  createTransport,
-  loadCluster,
-  silentLogger,
-  startReplica,
-  type ReplicaTransport,
-  type RunningReplica,
-  type TransportContext,
-} from "narses";
+import type { TransportContext } from "@narses/host";
+import { createTransport } from "@narses/network";
+import type { ReplicaTransport } from "@narses/runtime";
+import { codecOf, loadCluster, silentLogger, startReplica, type RunningReplica } from "narses";
 import { hasher } from "narses/protocol";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openConnection } from "../src/cli/connection.ts";

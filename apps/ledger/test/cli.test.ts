@@ -1,8 +1,10 @@
 /** The command line against a real cluster: four replicas over loopback, in this process. */
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { codecOf, connect, fetchBlock, loadCluster, openReplay, type Block, type StateMachine } from "narses";
-import { hasher, NULL_DIGEST } from "narses/protocol";
+import { fetchBlock, openReplay } from "@narses/mirror";
+import { codecOf, connect, loadCluster, type Block, type StateMachine } from "narses";
+import { NULL_DIGEST } from "@narses/core";
+import { hasher } from "narses/protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createLedger } from "../src/state-machine/machine.ts";
 import { runCommandLine } from "../src/cli/program.ts";

@@ -1,4 +1,5 @@
 /** A fake client backed by `LedgerOnABench`. It answers at once, and its answers are not certified. */
+import type { StaleAnswer } from "@narses/client";
 import {
   AppRejection,
   NarsesError,
@@ -7,7 +8,6 @@ import {
   type Digest,
   type Receipt,
   type SeqNum,
-  type StaleAnswer,
   type Submitted,
 } from "narses";
 import type { Connection } from "../src/cli/connection.ts";

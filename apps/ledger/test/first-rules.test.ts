@@ -1,5 +1,5 @@
 /** Tests that a ledger on rules 1 produces byte for byte the same results, refusals and state as release 0.1. */
-import { encodePayload } from "narses/protocol";
+import { encodePayload } from "@narses/wire";
 import { describe, expect, it } from "vitest";
 import type { LedgerQuestion } from "../src/state-machine/operations.ts";
 import { GENESIS, hasher, LedgerOnABench, publicKeyOf } from "./bench-ledger.ts";

@@ -6,18 +6,19 @@ import { connect as connectSocket } from "node:net";
 import { once } from "node:events";
 import { get as httpGet, type IncomingMessage } from "node:http";
 import { chmodSync, readFileSync } from "node:fs";
+import { verifyBlockBytes } from "@narses/client";
 import {
   codecOf,
   generateSeed,
   loadKeyFile,
   parseClusterFile,
   signingKeyFromSeed,
-  verifyBlockBytes,
   verifyReceiptBytes,
   type ClusterConfig,
   type SigningKey,
 } from "narses";
-import { encodePayload, requestId, seqNum, sessionNumber } from "narses/protocol";
+import { requestId, seqNum, sessionNumber } from "@narses/core";
+import { encodePayload } from "@narses/wire";
 import SwaggerParser from "@apidevtools/swagger-parser";
 import * as z from "zod";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

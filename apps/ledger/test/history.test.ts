@@ -2,7 +2,7 @@
 import { existsSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ClassicLevel } from "classic-level";
-import { openRecords } from "narses/cli";
+import { openRecords } from "@narses/storage";
 import type { DecodedBlock } from "narses";
 import { expect, onTestFinished, test, vi } from "vitest";
 import sample from "./history-1.json" with { type: "json" };

@@ -2,7 +2,7 @@
  * Tests payment files that are imported again after being corrected, re-saved or misspelt. Money must move once,
  * between the right accounts. It also tests the receipts of imports.
  */
-import { keepReceipt, openReceiptFile } from "narses/cli";
+import { keepReceipt, openReceiptFile } from "@narses/cli";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { existsSync, readFileSync, writeFileSync, writeSync } from "node:fs";
 import { openConnection } from "../src/cli/connection.ts";

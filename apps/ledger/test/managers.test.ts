@@ -1,6 +1,6 @@
 /** Rules 6 on a bench: a party owns its accounts, and its manager changes its keys. */
 import { fromHex } from "narses/client";
-import { seqNum } from "narses/protocol";
+import { seqNum } from "@narses/core";
 import { expect, test } from "vitest";
 import { GRANT_ENTRIES_MAX, MEMBERS_MAX } from "../src/state-machine/limits.ts";
 import { grantsProblem } from "../src/state-machine/names.ts";

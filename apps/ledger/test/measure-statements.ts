@@ -11,7 +11,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { freePorts, table } from "narses/cli";
+import { freePorts, table } from "@narses/cli";
 import { withConnection } from "../src/cli/connection.ts";
 import type { Found, Movements } from "../src/gateway/api.ts";
 

@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { ClusterConfig } from "narses";
 import { expect, onTestFinished, test } from "vitest";
-import { freePorts } from "narses/cli";
+import { freePorts } from "@narses/cli";
 import type { ClusterView } from "../src/gateway/api.ts";
-import { confirmedNotices } from "narses/cli";
+import { confirmedNotices } from "@narses/admin";
 import { RunningBank } from "./running-bank.ts";
 
 const PATIENCE = { timeout: 120_000 };

@@ -1,5 +1,5 @@
 /** Runs a ledger of four replicas over loopback in this process, and runs commands against it. */
-import { freePorts, interrupted } from "narses/cli";
+import { freePorts, interrupted } from "@narses/cli";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

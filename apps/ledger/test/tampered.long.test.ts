@@ -5,8 +5,9 @@
  */
 import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { codecOf, fetchBlock, type ClusterConfig, type Digest } from "narses";
-import { readCluster } from "narses/cli";
+import { fetchBlock } from "@narses/mirror";
+import { codecOf, type ClusterConfig, type Digest } from "narses";
+import { readCluster } from "@narses/cli";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { proveBlock, proveReceipt } from "../explorer/proofs.ts";
 import { openConnection } from "../src/cli/connection.ts";

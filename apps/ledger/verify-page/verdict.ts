@@ -1,12 +1,6 @@
 /** Verifies a receipt line and builds the verdicts that the page shows. This file does not touch the DOM. */
-import {
-  toHex,
-  verifyReceiptBundle,
-  verifyReceiptBytes,
-  verifyStateReceipt,
-  type ClusterConfig,
-  type VerifiedReceipt,
-} from "narses/client";
+import { verifyReceiptBundle } from "@narses/client";
+import { toHex, verifyReceiptBytes, verifyStateReceipt, type ClusterConfig, type VerifiedReceipt } from "narses/client";
 import type { ReceiptLine } from "./documents.ts";
 
 export interface Row {

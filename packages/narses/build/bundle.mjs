@@ -25,14 +25,9 @@ export const ENTRIES = {
   admin: "packages/narses/src/admin.ts",
   cli: "packages/narses/src/cli.ts",
   protocol: "packages/narses/src/protocol.ts",
-  coordination: "packages/narses/src/coordination.ts",
-  "coordination-machine": "packages/narses/src/coordination-machine.ts",
 };
 const NAMES = Object.fromEntries(
-  Object.keys(ENTRIES).map((entry) => [
-    entry === "index" ? "narses" : `narses/${entry.replace("-", "/")}`,
-    `./${entry}.js`,
-  ]),
+  Object.keys(ENTRIES).map((entry) => [entry === "index" ? "narses" : `narses/${entry}`, `./${entry}.js`]),
 );
 /** The programs that `start` in bin/start.js runs, by name. */
 export const PROGRAMS = {

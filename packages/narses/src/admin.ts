@@ -6,7 +6,6 @@ export {
   describePlan,
   fetchPlan,
   planChange,
-  readArchive,
   readPlan,
   saveSnapshot,
   signPlan,

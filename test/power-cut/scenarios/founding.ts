@@ -1,7 +1,8 @@
 /** The commands that write keys, homes and cluster files. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { loadCluster, loadHome, loadKeyFile, loadMember } from "narses";
+import { loadHome, loadMember } from "@narses/host";
+import { loadCluster, loadKeyFile } from "narses";
 import { expect } from "vitest";
 import { homesIn } from "../../../packages/cli/src/locations.ts";
 import { createServiceCluster } from "../../../packages/coordination/src/gateway/service-cluster.ts";

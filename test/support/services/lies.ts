@@ -3,16 +3,12 @@
  * peers and forges its replies. It tells gateways that nothing is new, and sends them blocks and hashes that nobody
  * decided. It prints each kind of lie to a gateway when it first tells it.
  */
-import {
-  type ClientConnection,
-  codecOf,
-  createTransport,
-  loadHome,
-  type ReplicaTransport,
-  startReplica,
-  type StateMachine,
-} from "narses";
-import { decodePayload, encodePayload } from "narses/protocol";
+import type { ClientConnection } from "@narses/core";
+import { loadHome } from "@narses/host";
+import { createTransport } from "@narses/network";
+import type { ReplicaTransport } from "@narses/runtime";
+import { codecOf, startReplica, type StateMachine } from "narses";
+import { decodePayload, encodePayload } from "@narses/wire";
 import { Saboteur } from "../../../apps/ledger/src/demo/saboteur.ts";
 
 /** The fields of the answers to the calls `mark` and `follow`. */

@@ -1,5 +1,5 @@
 /** Makes the jobs of a service in this process slow, so that small data leaves them unfinished for many calls. */
-import type { Backlog, Spend } from "narses/coordination/machine";
+import type { Backlog, Spend } from "@narses/coordination/machine";
 import { onTestFinished, vi } from "vitest";
 
 function oneEntryOf(spend: Spend): Spend {

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { NarsesError } from "narses";
-import { replaceFile } from "narses/coordination";
+import { replaceFile } from "@narses/storage";
 import { Fields } from "../protocol/fields.ts";
 import { joinDefinitions, readCheck, readServiceWithChecks, type Definitions } from "./definitions.ts";
 

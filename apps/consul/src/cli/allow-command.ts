@@ -8,7 +8,7 @@ import {
   type ClientFlags,
   type Command,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import type { Operation } from "../state-machine/operations.ts";
 
 interface Flags extends ClientFlags {

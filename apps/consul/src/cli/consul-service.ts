@@ -1,8 +1,9 @@
 /** Describes the Consul service to the generic commands and to those that all services share. */
 import { fileURLToPath } from "node:url";
-import { urlOf, type Service } from "narses/coordination";
+import type { Service } from "@narses/coordination/gateway";
+import { urlOf } from "@narses/gateway";
 import type { StateMachine } from "narses";
-import { integerOption } from "narses/cli";
+import { integerOption } from "@narses/cli";
 import { NOT_READY_ANSWER } from "../http/server.ts";
 import { createConsulApp, DATACENTER_DEFAULT, type ConsulGenesis } from "../state-machine/app.ts";
 import { TERMS } from "../state-machine/grants.ts";

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
-import { addressOption, formatAddress, requireGatewayHome, type Address } from "narses/coordination";
-import { InvalidArgumentError, Option, readTokens, type Command, type Tokens } from "narses/cli";
+import { addressOption, formatAddress, requireGatewayHome, type Address } from "@narses/coordination/gateway";
+import { InvalidArgumentError, Option, readTokens, type Command, type Tokens } from "@narses/cli";
 import type { Definitions } from "../agent/definitions.ts";
 import { readSettings } from "../agent/files.ts";
 import { checkMeta } from "../protocol/registrations.ts";

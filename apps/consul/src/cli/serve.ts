@@ -1,7 +1,7 @@
 /** Puts a Consul gateway together: its datacenters, its agent, and its two ports. */
-import { formatAddress, isLoopback, type GatewayParts } from "narses/coordination";
+import { formatAddress, isLoopback, type GatewayParts } from "@narses/coordination/gateway";
 import { NarsesError } from "narses";
-import { usage } from "narses/cli";
+import { usage } from "@narses/cli";
 import { Agent } from "../agent/agent.ts";
 import { joinDefinitions } from "../agent/definitions.ts";
 import { nodeOfGateway, serviceOfGateway } from "../agent/identity.ts";

@@ -1,7 +1,7 @@
 /** Serves DNS over UDP and TCP on one port. */
 import { lookup } from "node:dns/promises";
 import type { Socket } from "node:net";
-import { formatAddress, openListener, type Address, type Listener } from "narses/coordination";
+import { formatAddress, openListener, type Address, type Listener } from "@narses/coordination/gateway";
 import { NarsesError, type Logger } from "narses";
 import { answerMessage } from "./messages.ts";
 import type { Resolve } from "./records.ts";

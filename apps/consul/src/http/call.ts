@@ -1,5 +1,5 @@
 /** What the handler of an HTTP endpoint receives and returns. */
-import type { AnswerBuilder } from "narses/coordination";
+import type { AnswerBuilder } from "@narses/coordination/gateway";
 import type { Agent } from "../agent/agent.ts";
 import { Filter } from "../filter/filter.ts";
 import type { FieldType } from "../filter/selectors.ts";

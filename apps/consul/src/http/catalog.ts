@@ -1,5 +1,5 @@
 /** The endpoints under /v1/catalog/. */
-import { AnswerBuilder, type Steps } from "narses/coordination";
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import { CATALOG_SERVICE, NODE, SERVICE, type FieldType } from "../filter/selectors.ts";
 import { badRequest, ConsulError, unsupported } from "../protocol/errors.ts";
 import type { Fields } from "../protocol/fields.ts";

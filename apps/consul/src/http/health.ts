@@ -1,5 +1,5 @@
 /** The endpoints under /v1/health/. */
-import type { Steps } from "narses/coordination";
+import type { Steps } from "@narses/coordination/gateway";
 import type { Filter } from "../filter/filter.ts";
 import { CHECK, INSTANCE } from "../filter/selectors.ts";
 import { checkShape, instanceShape, type Instance } from "../protocol/shapes.ts";

@@ -1,5 +1,5 @@
 /** Writes and indents long JSON in steps. */
-import type { Steps } from "narses/coordination";
+import type { Steps } from "@narses/coordination/gateway";
 
 const PART_BYTES: number = 64 << 10;
 

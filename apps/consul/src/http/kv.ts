@@ -1,5 +1,5 @@
 /** The endpoints under /v1/kv/. */
-import { AnswerBuilder, type Steps } from "narses/coordination";
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import { badRequest, ConsulError } from "../protocol/errors.ts";
 import { parseUint64 } from "../protocol/fields.ts";
 import { entryJson } from "../protocol/shapes.ts";

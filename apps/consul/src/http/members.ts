@@ -1,5 +1,5 @@
 /** The endpoints that describe the gateway, the other gateways and the state of the cluster. */
-import { formatAddress } from "narses/coordination";
+import { formatAddress } from "@narses/coordination/gateway";
 import { toHex } from "narses";
 import { MEMBER } from "../filter/selectors.ts";
 import { ConsulError } from "../protocol/errors.ts";

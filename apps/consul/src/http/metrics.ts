@@ -1,5 +1,6 @@
 /** The pages for probes and Prometheus. */
-import { gatewayPages, stateMetrics, type Metric, type Pages, type RequestMetrics } from "narses/coordination";
+import { stateMetrics, type RequestMetrics } from "@narses/coordination/gateway";
+import { gatewayPages, type Metric, type Pages } from "@narses/gateway";
 import type { Datacenter } from "../service/datacenter.ts";
 import { metaOf } from "../state-machine/work.ts";
 

@@ -1,5 +1,5 @@
 /** Answers reads: their three modes, their waiting, and the headers that say how fresh the answer is. */
-import type { Steps } from "narses/coordination";
+import type { Steps } from "@narses/coordination/gateway";
 import { NS_PER_MS, parseDuration } from "../protocol/durations.ts";
 import { badRequest } from "../protocol/errors.ts";
 import { parseUint64 } from "../protocol/fields.ts";

@@ -1,18 +1,9 @@
 /** Serves the HTTP API: it checks who asks, reads the body within its limits, and sends the handler's answer. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import {
-  AnswerBuilder,
-  createHttpServer,
-  readBody,
-  RequestMetrics,
-  sendPage,
-  whenAnswered,
-  whyPageIsRefused,
-  type Listener,
-  type Pages,
-} from "narses/coordination";
+import { AnswerBuilder, RequestMetrics, whyPageIsRefused, type Listener } from "@narses/coordination/gateway";
+import { createHttpServer, readBody, sendPage, whenAnswered, type Pages } from "@narses/gateway";
 import type { Logger } from "narses";
-import type { Tokens } from "narses/cli";
+import type { Tokens } from "@narses/cli";
 import { badRequest, ConsulError, translate } from "../protocol/errors.ts";
 import { VALUE_BYTES_MAX } from "../state-machine/operations.ts";
 import { JSON_TYPE, type Call, type Gateway, type Reply } from "./call.ts";

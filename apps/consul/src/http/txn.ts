@@ -1,5 +1,5 @@
 /** The endpoint /v1/txn, for operations on keys. */
-import type { Steps } from "narses/coordination";
+import type { Steps } from "@narses/coordination/gateway";
 import { parse as parseWithoutLoss } from "lossless-json";
 import { NarsesError } from "narses";
 import { badRequest, ConsulError, refusalIn, unsupported } from "../protocol/errors.ts";

@@ -1,6 +1,6 @@
 /** One datacenter as a gateway sees it: a verified mirror of its cluster, and the queries that wait for it. */
 import { randomUUID } from "node:crypto";
-import { AnswerBuilder, QuorumMonitor, Renewals, repeatWhileBusy, type Steps } from "narses/coordination";
+import { AnswerBuilder, QuorumMonitor, Renewals, repeatWhileBusy, type Steps } from "@narses/coordination/gateway";
 import { NarsesError, type Logger, type Mirror } from "narses";
 import { noLeader, refusalIn } from "../protocol/errors.ts";
 import type { Instance } from "../protocol/shapes.ts";

@@ -3,7 +3,7 @@
  * verified like those of its own cluster. A datacenter that is down holds up nothing else.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import type { GatewayParts } from "narses/coordination";
+import type { GatewayParts } from "@narses/coordination/gateway";
 import { NarsesError, type Logger, type StateMachine } from "narses";
 import { ConsulError } from "../protocol/errors.ts";
 import { createConsulApp } from "../state-machine/app.ts";

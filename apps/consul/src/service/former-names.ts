@@ -1,5 +1,5 @@
 /** Finds the names that a node had before it was registered with the same ID under a new one. */
-import type { Steps } from "narses/coordination";
+import type { Steps } from "@narses/coordination/gateway";
 import { allNodes, nodeOf, ownerOfNode, type NodeRecord } from "../state-machine/catalog-records.ts";
 import { partOf } from "../state-machine/names.ts";
 import { indexOfTopic, TOPIC } from "../state-machine/topics.ts";

@@ -1,5 +1,5 @@
 /** Finds the instances of a service, and selects among them. */
-import type { Steps } from "narses/coordination";
+import type { Steps } from "@narses/coordination/gateway";
 import type { Instance } from "../protocol/shapes.ts";
 import {
   checkOf,

@@ -3,7 +3,7 @@
  * block that touches its topic. A query wakes only if the answer differs from the one that it would have got at first.
  */
 import { createHash } from "node:crypto";
-import { AnswerBuilder, type Steps } from "narses/coordination";
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import { NarsesError } from "narses";
 import { KEYS, TREES } from "../state-machine/entries.ts";
 import { SERVICE_TOPICS, TOPIC } from "../state-machine/topics.ts";

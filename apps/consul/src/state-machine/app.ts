@@ -1,5 +1,5 @@
 /** The replicated state machine of the Consul service. It writes, and gateways read from their mirrors. */
-import { adoptState, budgetOf, defineServiceMachine, expireLeases, type Signer } from "narses/coordination/machine";
+import { adoptState, budgetOf, defineServiceMachine, expireLeases, type Signer } from "@narses/coordination/machine";
 import type { Application, AppStore } from "narses";
 import { backlog } from "./backlog.ts";
 import { allow, deregister, register, report } from "./catalog.ts";

@@ -1,5 +1,5 @@
 /** The stored records of nodes, services and checks, and the ways to find them. */
-import { ALL_NAMES, namesIn } from "narses/coordination/machine";
+import { ALL_NAMES, namesIn } from "@narses/coordination/machine";
 import { defineTable, type AppReader, type OrderedReader, type Table } from "narses";
 import { partOf, pathOf } from "./names.ts";
 import type { CheckSpec, NodeSpec, ServiceSpec } from "./operations.ts";

@@ -1,6 +1,6 @@
 /** Changes the catalog. `nodeToChange` decides who may change what is on a node. */
 import { isDeepStrictEqual } from "node:util";
-import { getLease } from "narses/coordination/machine";
+import { getLease } from "@narses/coordination/machine";
 import { toHex } from "narses";
 import {
   checkOf,

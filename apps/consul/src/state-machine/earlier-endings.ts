@@ -2,7 +2,7 @@
  * Ends sessions under versions 1 and 2 of the rules, and finishes the jobs that those began. A key shows its old holder
  * until the job reaches it.
  */
-import { attachedNames, budgetOf, defineJobQueue, detach, namesIn, type Spend } from "narses/coordination/machine";
+import { attachedNames, budgetOf, defineJobQueue, detach, namesIn, type Spend } from "@narses/coordination/machine";
 import type { SessionJob } from "./backlog.ts";
 import { finishSession, removeSession } from "./endings.ts";
 import { deleteEntry, entryNamed, putEntry, valueOf } from "./entries.ts";

@@ -2,7 +2,7 @@
  * Ends sessions from version 3 of the rules on. An operation does what its allowance permits, and marks the rest. A job
  * or a later write then stores each change with the index of that operation.
  */
-import { attachedNames, detach, leaseTimeAt, namesIn, type Spend } from "narses/coordination/machine";
+import { attachedNames, detach, leaseTimeAt, namesIn, type Spend } from "@narses/coordination/machine";
 import { backlog, type SessionJob } from "./backlog.ts";
 import { nodeOf, ownerOfNode } from "./catalog-records.ts";
 import { hides, KEYS, released, removeEntry, storedEntry, TREES, type Entry } from "./entries.ts";

@@ -12,7 +12,7 @@ import {
   putBytes,
   type NameRange,
   type StoredBytes,
-} from "narses/coordination/machine";
+} from "@narses/coordination/machine";
 import { fateOf, type Holder } from "./session-records.ts";
 import { announce, indexOfTopic, retire, TOPIC_INDEXES } from "./topics.ts";
 import { indexesAfter, type Indexes, type Sweep, type View, type Work } from "./work.ts";

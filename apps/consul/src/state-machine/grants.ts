@@ -1,5 +1,5 @@
 /** Applies the parties' grants to Consul's keys. */
-import { prefixRange, type GrantTerms } from "narses/coordination/machine";
+import { prefixRange, type GrantTerms } from "@narses/coordination/machine";
 import { entryNamed, nameOfKey, storedNamesUnder, type Entry } from "./entries.ts";
 import { WRITE_VERBS, type Step } from "./operations.ts";
 import { ownerOfSession } from "./session-records.ts";

@@ -1,5 +1,5 @@
 /** Decides which gateways live. Each renews a lease, and the check serfHealth of its node fails when that lease ends. */
-import { renewLeases } from "narses/coordination/machine";
+import { renewLeases } from "@narses/coordination/machine";
 import { checkOf, HEARTBEAT_CHECK } from "./catalog-records.ts";
 import { amendNode, claimOf, nodeToChange, putCheck, putNode } from "./catalog.ts";
 import { endLease, newLeaseId, startLease } from "./leases.ts";

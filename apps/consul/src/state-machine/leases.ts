@@ -1,5 +1,5 @@
 /** Gives each lease a purpose, so that the state machine knows what to do when it ends. */
-import { grantLease, removeLease } from "narses/coordination/machine";
+import { grantLease, removeLease } from "@narses/coordination/machine";
 import { defineTable, type Table } from "narses";
 import type { Work } from "./work.ts";
 

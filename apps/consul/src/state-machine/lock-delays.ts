@@ -1,5 +1,5 @@
 /** Keeps the keys of an ended session from being locked for a while. Each delay is a lease. */
-import { attach, attachedNames, detach, getLease, leaseTimeAt, type Spend } from "narses/coordination/machine";
+import { attach, attachedNames, detach, getLease, leaseTimeAt, type Spend } from "@narses/coordination/machine";
 import { nameOfKey } from "./entries.ts";
 import { newLeaseId, startLease } from "./leases.ts";
 import type { SessionSpec } from "./operations.ts";

@@ -2,7 +2,7 @@
  * The stored sessions, and the marks by which every call sees the end of a session before a job has dealt with it.
  * Nothing here reads a mark while the counters say that there is none.
  */
-import { namesIn } from "narses/coordination/machine";
+import { namesIn } from "@narses/coordination/machine";
 import { defineTable, type AppReader, type OrderedReader, type Table } from "narses";
 import { nodeOf, ownerOfNode, recordsUnder } from "./catalog-records.ts";
 import { partOf, pathOf } from "./names.ts";

@@ -1,5 +1,5 @@
 /** Creates, renews and ends sessions. A session with a TTL is a lease. */
-import { getLease, renewLeases } from "narses/coordination/machine";
+import { getLease, renewLeases } from "@narses/coordination/machine";
 import { backlog } from "./backlog.ts";
 import { checkOf, nodeOf, ownerOfNode } from "./catalog-records.ts";
 import { begin, endInSteps } from "./earlier-endings.ts";

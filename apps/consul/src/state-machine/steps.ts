@@ -1,5 +1,5 @@
 /** The verbs on keys. A request of its own has one step, and a transaction has several. */
-import { lengthOf } from "narses/coordination/machine";
+import { lengthOf } from "@narses/coordination/machine";
 import { AppRejection } from "narses";
 import { leftoverCounter } from "./backlog.ts";
 import { settleKey } from "./endings.ts";

@@ -1,5 +1,5 @@
 /** Deletes prefixes. A large deletion hides its entries at once, and a job then removes them over several slots. */
-import { budgetOf, namesIn, type Spend } from "narses/coordination/machine";
+import { budgetOf, namesIn, type Spend } from "@narses/coordination/machine";
 import { backlog } from "./backlog.ts";
 import { settleKey } from "./endings.ts";
 import { hides, KEYS, namesUnder, removeEntry, storedEntry, TREES } from "./entries.ts";

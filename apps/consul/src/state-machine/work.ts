@@ -1,5 +1,5 @@
 /** What one operation works on: the store, the counters, and the list of what it has changed. */
-import type { Signer } from "narses/coordination/machine";
+import type { Signer } from "@narses/coordination/machine";
 import { AppRejection, type AppReader, type AppStore, type OrderedReader, type OrderedStore, type Table } from "narses";
 import type { Context } from "./operations.ts";
 

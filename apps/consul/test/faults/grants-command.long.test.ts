@@ -1,7 +1,7 @@
 /** Follows the manual's recipes for grants with real replicas. All services share these commands. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createServiceCluster } from "narses/coordination";
+import { createServiceCluster } from "@narses/coordination/gateway";
 import { silentLogger, startReplica } from "narses";
 import { expect, onTestFinished, test } from "vitest";
 import { reservePorts } from "../../../../test/support/ports.ts";

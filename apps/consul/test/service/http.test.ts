@@ -1,7 +1,7 @@
 /** Tests what an HTTP client sees after bad input, and with tokens. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { readTokens } from "narses/cli";
+import { readTokens } from "@narses/cli";
 import { expect, test } from "vitest";
 import { upload, UPLOADS } from "../../../../test/support/upload.ts";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";

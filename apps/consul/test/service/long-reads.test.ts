@@ -1,7 +1,7 @@
 /** Tests reads that take several turns, and requests that exceed the budget of work. */
 import { once } from "node:events";
 import { connect } from "node:net";
-import { AnswerBuilder } from "narses/coordination";
+import { AnswerBuilder } from "@narses/coordination/gateway";
 import { expect, onTestFinished, test } from "vitest";
 import { indented } from "../../src/http/json-steps.ts";
 import { WaitingQueries, type Query } from "../../src/service/waiting-queries.ts";

@@ -1,5 +1,5 @@
 /** Tests that keys, sessions and nodes belong to the party whose key signs. */
-import { attachedNames, getLease } from "narses/coordination/machine";
+import { attachedNames, getLease } from "@narses/coordination/machine";
 import { testKey } from "narses/testing";
 import { expect, test } from "vitest";
 import { chooser, foundService, misbehave, partyOf, type Draws } from "../../../../test/support/services/parties.ts";

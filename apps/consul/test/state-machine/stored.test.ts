@@ -1,5 +1,5 @@
 /** Opens the formats of the service's state. Never write a sample again: a new format gets a new one. */
-import { AnswerBuilder } from "narses/coordination";
+import { AnswerBuilder } from "@narses/coordination/gateway";
 import { expect, test } from "vitest";
 import { benchWith } from "../../../../test/support/services/stored-state.ts";
 import { InstanceCache } from "../../src/service/instances.ts";

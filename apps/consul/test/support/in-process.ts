@@ -1,6 +1,6 @@
 /** Runs one replica and its gateways in the test's own process. */
 import { join } from "node:path";
-import { createServiceCluster, openListener, startServiceGateway } from "narses/coordination";
+import { createServiceCluster, openListener, startServiceGateway } from "@narses/coordination/gateway";
 import { silentLogger, startReplica } from "narses";
 import { expect, onTestFinished } from "vitest";
 import { reservePorts } from "../../../../test/support/ports.ts";

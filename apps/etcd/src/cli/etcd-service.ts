@@ -1,9 +1,10 @@
 /** Describes the etcd service to the generic commands and to those that all services share. */
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { urlOf, type GatewayParts, type Service } from "narses/coordination";
+import type { GatewayParts, Service } from "@narses/coordination/gateway";
+import { urlOf } from "@narses/gateway";
 import type { StateMachine } from "narses";
-import { integerOption, Option, usage } from "narses/cli";
+import { integerOption, Option, usage } from "@narses/cli";
 import { STARTING_PAGES } from "../protocol/monitoring.ts";
 import type { EtcdMirror } from "../service/index.ts";
 import { TERMS } from "../state-machine/grants.ts";

@@ -1,5 +1,5 @@
 /** Parses the values of options in the way that etcd writes them. */
-import { InvalidArgumentError, usage } from "narses/cli";
+import { InvalidArgumentError, usage } from "@narses/cli";
 import type { Retention } from "../service/auto-compaction.ts";
 
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };

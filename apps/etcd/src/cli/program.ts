@@ -1,6 +1,6 @@
 /** The command line of the etcd service. */
-import { serviceCommands } from "narses/coordination";
-import { lazily, runProgram, VERSION, type Exit, type Surroundings } from "narses/cli";
+import { serviceCommands } from "@narses/coordination/gateway";
+import { lazily, runProgram, VERSION, type Exit, type Surroundings } from "@narses/cli";
 import { ETCD } from "./etcd-service.ts";
 
 const EPILOGUE = `

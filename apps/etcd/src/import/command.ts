@@ -17,7 +17,7 @@ import {
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import type { Meta, Operation, Outcome } from "../state-machine/index.ts";
 import { keyOperations, leaseOperations, sizeOf } from "./operations.ts";
 import { invalidSnapshot, readSnapshot, type Snapshot } from "./snapshot.ts";

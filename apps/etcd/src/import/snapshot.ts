@@ -1,7 +1,7 @@
 /** Reads the keys, leases and revision in a file of `etcdctl snapshot save`: a bbolt database and its SHA-256. */
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
-import { CommandError, EXIT } from "narses/cli";
+import { CommandError, EXIT } from "@narses/cli";
 import { decode } from "../protocol/binary-codec.ts";
 import { schemaOf } from "../protocol/schema.ts";
 import { EtcdError } from "../protocol/service.ts";

@@ -1,5 +1,5 @@
 /** Converts between protobuf bytes and messages. It drives protobufjs's reader and writer, so no object is made twice. */
-import type { Steps } from "narses/coordination";
+import type { Steps } from "@narses/coordination/gateway";
 import protobuf from "protobufjs";
 import {
   assign,

@@ -1,5 +1,6 @@
 /** Runs calls on the service, in the same way for gRPC and for JSON. It bounds them and applies backpressure. */
-import { AnswerBuilder, RequestMetrics, type Metric } from "narses/coordination";
+import { AnswerBuilder, RequestMetrics } from "@narses/coordination/gateway";
+import type { Metric } from "@narses/gateway";
 import type { Logger } from "narses";
 import { checkSize, type Method, type StreamMethod, type UnaryMethod } from "./methods.ts";
 import { EtcdError, type Call, type Outlet } from "./service.ts";

@@ -1,5 +1,5 @@
 /** Converts between messages and the JSON of etcd's gateway: bytes are base64, and 64-bit numbers are strings. */
-import type { Steps } from "narses/coordination";
+import type { Steps } from "@narses/coordination/gateway";
 import {
   assign,
   checkDepth,

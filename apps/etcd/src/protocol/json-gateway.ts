@@ -1,6 +1,6 @@
 /** Serves etcd's methods as JSON over HTTP/1.1, below /v3/. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { sendPage, whenAnswered } from "narses/coordination";
+import { sendPage, whenAnswered } from "@narses/gateway";
 import { encode } from "./binary-codec.ts";
 import { OpenCall, type Dispatcher, type Peer, type Received, type Sink } from "./dispatch.ts";
 import { fromJson, JsonTooLarge, splitObjects, toJson, toJsonInSteps } from "./json-codec.ts";

@@ -1,5 +1,5 @@
 /** The pages that probes and Prometheus fetch, and gRPC's health service. */
-import { gatewayPages, type Metric, type Pages } from "narses/coordination";
+import { gatewayPages, type Metric, type Pages } from "@narses/gateway";
 import { ETCD_VERSION, EtcdError, type EtcdService, type Monitored } from "./service.ts";
 
 type PageMaker = NonNullable<ReturnType<Pages["get"]>>;

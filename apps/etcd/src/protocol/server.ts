@@ -2,7 +2,8 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { TLSSocket } from "node:tls";
-import { createHttpServer, sendPage, urlOf, whyPageIsRefused, type Listener, type Pages } from "narses/coordination";
+import { whyPageIsRefused, type Listener } from "@narses/coordination/gateway";
+import { createHttpServer, sendPage, urlOf, type Pages } from "@narses/gateway";
 import type { Logger } from "narses";
 import { Dispatcher, type Peer } from "./dispatch.ts";
 import { GREETING_MS, GrpcServer } from "./grpc-server.ts";

@@ -1,5 +1,6 @@
 /** The contract between the network servers and the code that answers etcd's calls. */
-import type { AnswerBuilder, Metric } from "narses/coordination";
+import type { AnswerBuilder } from "@narses/coordination/gateway";
+import type { Metric } from "@narses/gateway";
 import type * as pb from "./messages.ts";
 
 /** The version that the service reports. Clients choose features by it. */

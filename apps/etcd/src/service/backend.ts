@@ -1,5 +1,5 @@
 /** What all calls share: reading from the mirror, ordering operations, and the identity of this gateway. */
-import { AnswerBuilder, Conditions, QuorumMonitor, repeatWhileBusy, type Steps } from "narses/coordination";
+import { AnswerBuilder, Conditions, QuorumMonitor, repeatWhileBusy, type Steps } from "@narses/coordination/gateway";
 import { toHex, type Logger, type Mirror, type NarsesError, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, Unary } from "../protocol/service.ts";

@@ -1,6 +1,6 @@
 /** Presents the stored history as the changes that the watch hub distributes. */
-import { WatchHub, type Change, type ChangeBatch } from "narses/coordination";
-import { namesIn, textOf } from "narses/coordination/machine";
+import { WatchHub, type Change, type ChangeBatch } from "@narses/coordination/gateway";
+import { namesIn, textOf } from "@narses/coordination/machine";
 import { NarsesError, type Logger, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import { marksOf, mayStillDelete, nextUnfinished } from "../state-machine/marks.ts";

@@ -1,6 +1,6 @@
 /** The Lock and Election services. */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Steps, WatchHub } from "narses/coordination";
+import type { Steps, WatchHub } from "@narses/coordination/gateway";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import { EtcdError, type Call, type EtcdService, type Outlet, type Unary } from "../protocol/service.ts";

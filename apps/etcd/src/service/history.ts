@@ -1,6 +1,6 @@
 /** Reads the keys as they were at any point of the history. Only gateways run this code, and they run it in turns. */
-import { AnswerBuilder, type Steps } from "narses/coordination";
-import { contains, isAbbreviated, nameOf, nameRangeOf, namesIn, textOf } from "narses/coordination/machine";
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
+import { contains, isAbbreviated, nameOf, nameRangeOf, namesIn, textOf } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import { doomedIn } from "../state-machine/earlier-deletion.ts";

@@ -1,5 +1,6 @@
 /** Answers every call of etcd from a mirror, which trusts no single replica. */
-import { stateMetrics, type Metric } from "narses/coordination";
+import { stateMetrics } from "@narses/coordination/gateway";
+import type { Metric } from "@narses/gateway";
 import type { Logger } from "narses";
 import { HEALTH } from "../protocol/monitoring.ts";
 import type { EtcdService } from "../protocol/service.ts";

@@ -1,5 +1,5 @@
 /** The KV service. Reads run on the mirror, and everything that may write is ordered. */
-import type { Steps } from "narses/coordination";
+import type { Steps } from "@narses/coordination/gateway";
 import { NarsesError, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, EtcdService } from "../protocol/service.ts";

@@ -1,8 +1,8 @@
 /** The Lease service. A gateway confirms only lifetimes that the cluster has agreed on. */
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { AnswerBuilder, Renewals } from "narses/coordination";
-import { attachedNames, getLease, leaseIds, leaseTimeAt, type Lease } from "narses/coordination/machine";
+import { AnswerBuilder, Renewals } from "@narses/coordination/gateway";
+import { attachedNames, getLease, leaseIds, leaseTimeAt, type Lease } from "@narses/coordination/machine";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, EtcdService, Inlet, Outlet } from "../protocol/service.ts";
 import { Doomed } from "../state-machine/marks.ts";

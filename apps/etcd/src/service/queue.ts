@@ -2,8 +2,8 @@
  * The queue behind locks and elections, as etcd's own clients build it. Each contender puts the key NAME/LEASE with its
  * lease. The key that was created first holds the lock or leads.
  */
-import type { Steps } from "narses/coordination";
-import { nameOf, prefixRange } from "narses/coordination/machine";
+import type { Steps } from "@narses/coordination/gateway";
+import { nameOf, prefixRange } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import { EtcdError, type Call } from "../protocol/service.ts";

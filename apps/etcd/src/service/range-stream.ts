@@ -1,6 +1,6 @@
 /** Sends a range in chunks that all show one revision. It reads the values only as fast as the client takes them. */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { AnswerBuilder, type Steps } from "narses/coordination";
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import { EtcdError, type Call, type EtcdService, type Outlet } from "../protocol/service.ts";

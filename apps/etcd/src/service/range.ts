@@ -1,5 +1,5 @@
 /** Answers a range request, with etcd's order of filtering, sorting and limiting. */
-import { AnswerBuilder, type Steps } from "narses/coordination";
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import { recordId, revisionOf, type KeyRecord, type RecordId } from "../state-machine/records.ts";

@@ -3,7 +3,7 @@
  * Neither a token nor anything to make one from reaches a replica.
  */
 import { randomBytes } from "node:crypto";
-import type { GatewayParts } from "narses/coordination";
+import type { GatewayParts } from "@narses/coordination/gateway";
 import { z } from "zod";
 import type { Call } from "../protocol/service.ts";
 import type { Caller } from "../state-machine/operations.ts";

@@ -1,5 +1,5 @@
 /** Checks a transaction as etcd does before it orders one, and converts it into the state machine's form. */
-import { textOf } from "narses/coordination/machine";
+import { textOf } from "@narses/coordination/machine";
 import type * as pb from "../protocol/messages.ts";
 import {
   TXN_OPERATIONS_MAX,

@@ -1,5 +1,5 @@
 /** Builds the answer to a transaction from the history, so that no large answer has to pass through the log. */
-import { AnswerBuilder, type Steps } from "narses/coordination";
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import type { Meta } from "../state-machine/meta.ts";

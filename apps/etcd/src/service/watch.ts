@@ -1,6 +1,6 @@
 /** The Watch service. Each gRPC stream is one stream of the hub. */
 import { setTimeout as delay } from "node:timers/promises";
-import type { Watcher, WatchHub, WatchStream } from "narses/coordination";
+import type { Watcher, WatchHub, WatchStream } from "@narses/coordination/gateway";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, EtcdError, Inlet, Outlet } from "../protocol/service.ts";

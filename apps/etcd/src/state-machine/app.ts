@@ -1,5 +1,5 @@
 /** The replicated state machine of the etcd service. It writes, and gateways read from their mirrors. */
-import { defineServiceMachine, renewLeases, type Signer } from "narses/coordination/machine";
+import { defineServiceMachine, renewLeases, type Signer } from "@narses/coordination/machine";
 import type { Application } from "narses";
 import { changeAuth, resetRoot } from "./auth.ts";
 import { backlog } from "./backlog.ts";

@@ -1,5 +1,5 @@
 /** The jobs of the etcd service from version 3 of the rules on. */
-import { defineBacklog, type Backlog, type NameRange } from "narses/coordination/machine";
+import { defineBacklog, type Backlog, type NameRange } from "@narses/coordination/machine";
 import type { Operation } from "./operations.ts";
 
 /** Records the deletion of a lease's keys, or of those in the rest of a marked range. */

@@ -2,7 +2,7 @@
  * Compacts the history. The bound moves at once. A job then sweeps the records up to the bound in order, and removes
  * the version that each one replaced. Under versions 1 and 2 of the rules, a timer does that at a fixed rate.
  */
-import { budgetOf, namesIn, type Spend } from "narses/coordination/machine";
+import { budgetOf, namesIn, type Spend } from "@narses/coordination/machine";
 import type { OrderedStore } from "narses";
 import { backlog, type SweepJob } from "./backlog.ts";
 import { nextUnfinished } from "./marks.ts";

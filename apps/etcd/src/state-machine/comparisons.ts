@@ -1,5 +1,5 @@
 /** Decides which steps of a transaction run. As in etcd, all comparisons see the store before the first write. */
-import { contains, isAbbreviated, nameOf, nameRangeOf, namesIn } from "narses/coordination/machine";
+import { contains, isAbbreviated, nameOf, nameRangeOf, namesIn } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type { Doomed } from "./marks.ts";
 import type { Comparison, Step, Txn } from "./operations.ts";

@@ -13,7 +13,7 @@ import {
   sortable,
   type ByteRange,
   type Spend,
-} from "narses/coordination/machine";
+} from "@narses/coordination/machine";
 import type { OrderedStore } from "narses";
 import { backlog, type DeletionJob } from "./backlog.ts";
 import { Doomed, markLease, markRanges, removeMark, type RangeDeletion } from "./marks.ts";

@@ -19,7 +19,7 @@ import {
   SLOT_WORK_MAX,
   type Spend,
   type StoredBytes,
-} from "narses/coordination/machine";
+} from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import { leaseBytes, type Meta } from "./meta.ts";
 import type { Context, Operation, Outcome, Span, Txn } from "./operations.ts";

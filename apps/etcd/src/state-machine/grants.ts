@@ -7,7 +7,7 @@ import {
   type ByteRange,
   type GrantTerms,
   type Signer,
-} from "narses/coordination/machine";
+} from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type { Doomed } from "./marks.ts";
 import type { Step } from "./operations.ts";

@@ -1,5 +1,5 @@
 /** Grants, revokes and expires leases. The keys of one lease are deleted in one revision. */
-import { expireLeases, getLease, grantLease, type Signer } from "narses/coordination/machine";
+import { expireLeases, getLease, grantLease, type Signer } from "@narses/coordination/machine";
 import { Deletions } from "./deletion.ts";
 import { closeRevision, deletionBudget, endLease } from "./earlier-deletion.ts";
 import { Doomed, isLeaseMarked } from "./marks.ts";

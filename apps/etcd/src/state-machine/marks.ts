@@ -15,7 +15,7 @@ import {
   type ByteRange,
   type NameRange,
   type StoredBytes,
-} from "narses/coordination/machine";
+} from "@narses/coordination/machine";
 import type { AppReader, OrderedReader, OrderedStore } from "narses";
 import type { DeletionJob } from "./backlog.ts";
 import type { Meta } from "./meta.ts";

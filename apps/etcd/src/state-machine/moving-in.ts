@@ -1,5 +1,5 @@
 /** Takes over data from elsewhere: from a snapshot of etcd, or from a backup of this service. Revisions never go back. */
-import { adoptState, getLease, grantLease, nameOf, pauseLeaseClock } from "narses/coordination/machine";
+import { adoptState, getLease, grantLease, nameOf, pauseLeaseClock } from "@narses/coordination/machine";
 import { toHex } from "narses";
 import { skipTo } from "./compaction.ts";
 import { leaseBytes, type Meta } from "./meta.ts";

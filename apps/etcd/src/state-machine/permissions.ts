@@ -1,5 +1,5 @@
 /** Decides what a caller may do. Replicas check writes with it, and gateways check reads on their mirror. */
-import { attachedNames, isAbbreviated, nameRangeOf, textOf, type ByteRange } from "narses/coordination/machine";
+import { attachedNames, isAbbreviated, nameRangeOf, textOf, type ByteRange } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import { authStatusOf, roles, ROOT, users } from "./accounts.ts";
 import type { Doomed } from "./marks.ts";

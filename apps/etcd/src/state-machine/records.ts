@@ -17,7 +17,7 @@ import {
   putBytes,
   sortable,
   type StoredBytes,
-} from "narses/coordination/machine";
+} from "@narses/coordination/machine";
 import type { AppReader, AppStore } from "narses";
 import type { Meta } from "./meta.ts";
 

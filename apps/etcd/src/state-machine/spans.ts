@@ -1,5 +1,5 @@
 /** Interprets etcd's pairs of a key and a range end. */
-import { contains, type ByteRange } from "narses/coordination/machine";
+import { contains, type ByteRange } from "@narses/coordination/machine";
 import type { Span } from "./operations.ts";
 
 export const NO_BYTES: Uint8Array = new Uint8Array(0);

@@ -1,5 +1,5 @@
 /** Executes a transaction that may write. A lone put or delete is a transaction of one step. */
-import { getLease, nameOf, type Signer } from "narses/coordination/machine";
+import { getLease, nameOf, type Signer } from "@narses/coordination/machine";
 import type { OrderedStore } from "narses";
 import { checkRevision } from "./compaction.ts";
 import { planOf } from "./comparisons.ts";

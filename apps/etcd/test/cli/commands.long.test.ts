@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { freePorts } from "narses/cli";
+import { freePorts } from "@narses/cli";
 import { expect, test, vi } from "vitest";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { ANY_PORT, launch, PATIENCE, post, run } from "./program.ts";

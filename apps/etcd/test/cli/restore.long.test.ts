@@ -1,7 +1,7 @@
 /** Follows the manual's steps for adding a gateway and for restoring a backup. */
 import { copyFileSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { freePorts } from "narses/cli";
+import { freePorts } from "@narses/cli";
 import { expect, test } from "vitest";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { ANY_PORT, launch, post, run } from "./program.ts";

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "narses";
-import { freePorts } from "narses/cli";
+import { freePorts } from "@narses/cli";
 import { expect, test } from "vitest";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { ANY_PORT, launch, post, run } from "../cli/program.ts";

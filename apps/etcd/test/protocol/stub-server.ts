@@ -1,6 +1,6 @@
 /** Runs the real servers in front of handlers that a test writes. Its clients use no code of ours. */
 import { Client, credentials, Metadata, type ChannelCredentials, type ClientDuplexStream } from "@grpc/grpc-js";
-import { openListener } from "narses/coordination";
+import { openListener } from "@narses/coordination/gateway";
 import { silentLogger } from "narses";
 import { onTestFinished } from "vitest";
 import { ETCD } from "../../src/cli/etcd-service.ts";

@@ -1,5 +1,5 @@
 /** Tests how the backlog and the expiry of leases share the blocks between parties. All services use this code. */
-import { getLease } from "narses/coordination/machine";
+import { getLease } from "@narses/coordination/machine";
 import { expect, test } from "vitest";
 import { foundService, partyOf } from "../../../../test/support/services/parties.ts";
 import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";

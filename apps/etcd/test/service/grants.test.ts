@@ -1,5 +1,5 @@
 /** Tests that rights belong to the key that signs, whatever user it claims to act for. */
-import { ALL_NAMES, attachedNames, getLease, namesIn } from "narses/coordination/machine";
+import { ALL_NAMES, attachedNames, getLease, namesIn } from "@narses/coordination/machine";
 import { testKey } from "narses/testing";
 import { expect, test } from "vitest";
 import { translate } from "../../src/service/errors.ts";

@@ -1,5 +1,5 @@
 /** Tests the work that spans slots, the quota, and clients that read slowly. */
-import { SLOT_WORK_MAX } from "narses/coordination/machine";
+import { SLOT_WORK_MAX } from "@narses/coordination/machine";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { callOf, deleteRequest, newBench, putRequest, rangeRequest, serve, text } from "./on-bench.ts";
 import { eventually } from "../../../../test/support/wait.ts";

@@ -1,6 +1,6 @@
 /** Tests leases against the agreed time: expiry, outages, and a primary that holds the time back. */
-import { getLease } from "narses/coordination/machine";
-import { DEFAULT_PARAMETERS } from "narses";
+import { getLease } from "@narses/coordination/machine";
+import { DEFAULT_PARAMETERS } from "@narses/core";
 import { expect, test } from "vitest";
 import { bytes, callOf, newBench, serve } from "./on-bench.ts";
 

@@ -1,7 +1,8 @@
 /** Tests what needs real gateways: shared logins, the repair of a password, probes and advertised addresses. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { loadCluster, loadHome, loadKeyFile, signingKeyFromSeed, toHex, type SigningKey } from "narses";
+import { loadHome } from "@narses/host";
+import { loadCluster, loadKeyFile, signingKeyFromSeed, toHex, type SigningKey } from "narses";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { decide, probePort, succeed } from "../../../../test/support/services/operator.ts";
 import { eventually } from "../../../../test/support/wait.ts";

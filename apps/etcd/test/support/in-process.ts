@@ -1,10 +1,10 @@
 /** Runs replicas and gateways in the test's own process. */
 import { join } from "node:path";
 import { silentLogger, startReplica } from "narses";
-import { createServiceCluster, openListener, startServiceGateway } from "narses/coordination";
+import { createServiceCluster, openListener, startServiceGateway } from "@narses/coordination/gateway";
 import { onTestFinished } from "vitest";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
-import { freePorts } from "narses/cli";
+import { freePorts } from "@narses/cli";
 import { ETCD } from "../../src/cli/etcd-service.ts";
 import { etcdApp } from "../../src/state-machine/index.ts";
 import { EtcdClient } from "./client.ts";

@@ -1,5 +1,5 @@
 /** Submits admin operations, which may need the approval of several admins. */
-import { CommandError, EXIT, refusalOf } from "narses/cli";
+import { CommandError, EXIT, refusalOf } from "@narses/cli";
 import { hasher } from "narses/protocol";
 import type { Certified, LedgerClient, OperationByType, Results } from "../client/ledger-client.ts";
 import { payloadDigest } from "../state-machine/digest.ts";

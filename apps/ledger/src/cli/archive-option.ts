@@ -1,6 +1,6 @@
 /** The option `--archive` of the commands that read earlier payments. */
-import { readArchive } from "narses/admin";
-import type { ClientFlags, Command, Connection } from "narses/cli";
+import { readArchive } from "@narses/admin";
+import type { ClientFlags, Command, Connection } from "@narses/cli";
 import type { Archive } from "../postings/chain.ts";
 
 export interface ArchiveFlags extends ClientFlags {

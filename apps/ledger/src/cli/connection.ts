@@ -9,7 +9,7 @@ import {
   type CommandContext,
   type Connection as ClusterConnection,
   type Opening,
-} from "narses/cli";
+} from "@narses/cli";
 import { LedgerClient } from "../client/ledger-client.ts";
 import { SWITCH_RULES } from "../state-machine/notices.ts";
 import type { ApprovalsAnswer } from "../state-machine/questions.ts";

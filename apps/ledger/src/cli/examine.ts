@@ -1,6 +1,6 @@
 /** The ledger's check for the `drill` command, which tests whether the books of a restored ledger balance. */
 import type { Client } from "narses";
-import { CommandError, count, EXIT } from "narses/cli";
+import { CommandError, count, EXIT } from "@narses/cli";
 import { LedgerClient } from "../client/ledger-client.ts";
 
 /** @throws CommandError UNBALANCED when the balances of an asset do not add up to zero. */

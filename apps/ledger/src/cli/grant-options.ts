@@ -1,6 +1,6 @@
 /** Turns the options `--grant` and `--quota-accounts` into the parties of a ledger. */
-import type { MemberFile } from "narses";
-import { integerOption, usage, type Command } from "narses/cli";
+import type { MemberFile } from "@narses/host";
+import { integerOption, usage, type Command } from "@narses/cli";
 import { prefix as prefixSchema, publicKey } from "../state-machine/fields.ts";
 import { ACCOUNTS_MAX, ACCOUNTS_PER_PARTY } from "../state-machine/limits.ts";
 import { grantsProblem } from "../state-machine/names.ts";

@@ -1,5 +1,6 @@
 /** Formats the preview that an import prints before it starts and the summary that it prints at the end. */
-import { count, fields, plural, seconds, visible, type Output } from "narses/cli";
+import { visible } from "@narses/admin";
+import { count, fields, plural, seconds, type Output } from "@narses/cli";
 import { formatForPeople, formatMinor, parseAmount, signedMinor } from "../amount.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import { PROBLEMS_SHOWN_MAX } from "../csv/payment-table.ts";

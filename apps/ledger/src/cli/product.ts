@@ -1,6 +1,6 @@
 /** Describes the ledger to the generic commands of `narses/cli`. */
 import type { StateMachine } from "narses";
-import type { Product } from "narses/cli";
+import type { Product } from "@narses/cli";
 import { RULES } from "../state-machine/rules.ts";
 
 /** The ledger makes no range queries, and the key index would cost extra writes. */

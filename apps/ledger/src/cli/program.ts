@@ -19,7 +19,7 @@ import {
   type Exit,
   type Register,
   type Surroundings,
-} from "narses/cli";
+} from "@narses/cli";
 import { addServe } from "./commands/serve.ts";
 import { PRODUCT } from "./product.ts";
 

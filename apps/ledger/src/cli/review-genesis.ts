@@ -1,5 +1,6 @@
 /** Tells a founding party who holds power in a new ledger. All parties see the same file, so a fingerprint cannot. */
-import { NarsesError, type ClusterConfig, type MemberFile } from "narses";
+import type { MemberFile } from "@narses/host";
+import { NarsesError, type ClusterConfig } from "narses";
 import { readGenesis, type LedgerGenesis } from "../state-machine/genesis.ts";
 import { partyOf } from "./grant-options.ts";
 

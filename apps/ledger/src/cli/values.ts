@@ -1,5 +1,5 @@
 /** Validates command-line values before anything is sent. */
-import { CommandError, EXIT } from "narses/cli";
+import { CommandError, EXIT } from "@narses/cli";
 import { DECIMALS_MAX, parseAmount } from "../amount.ts";
 import { ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
 

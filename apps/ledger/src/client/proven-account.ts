@@ -2,7 +2,8 @@
  * Reads an account directly from the replicated state, with a proof and without querying the state machine. It reads
  * the account's record and the decimals of its assets.
  */
-import type { Client, ReadOptions, StaleAnswer } from "narses";
+import type { StaleAnswer } from "@narses/client";
+import type { Client, ReadOptions } from "narses";
 import { formatMinor } from "../amount.ts";
 import type { AccountAnswer } from "../state-machine/questions.ts";
 import { accountOf, assetOf, type Account } from "../state-machine/records.ts";

@@ -21,7 +21,7 @@ import { asAscii, idFault } from "./id-fault.ts";
 import { oneLine } from "./memo.ts";
 import type { PlainDecimal } from "./number.ts";
 import { quoted } from "./problem.ts";
-import { visible } from "narses/cli";
+import { visible } from "@narses/admin";
 
 /** One line of a file as a transfer to be made. */
 export interface Payment {

@@ -7,7 +7,7 @@ import { firstProblem } from "../state-machine/schemas.ts";
 import { DATE_FORMATS, type DateFormat } from "./date.ts";
 import type { DecimalMark } from "./number.ts";
 import { SEPARATORS, type Separator } from "./parse.ts";
-import { visible } from "narses/cli";
+import { visible } from "@narses/admin";
 import { isEncoding } from "./text.ts";
 
 type Part = string | { readonly value: string };

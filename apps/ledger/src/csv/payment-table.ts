@@ -5,7 +5,7 @@ import type { Mapping } from "./mapping.ts";
 import { decimalMarkOf, plainDecimal, type DecimalMark } from "./number.ts";
 import { parseCsv, SEPARATORS, type CsvRow } from "./parse.ts";
 import { lineProblem, quoted, type LineProblem } from "./problem.ts";
-import { visible } from "narses/cli";
+import { visible } from "@narses/admin";
 import { textOf } from "./resaved.ts";
 import { columnKey, findTable, withoutEmptyEnd, type Table } from "./table.ts";
 

@@ -1,5 +1,5 @@
 /** Describes problems at a position in a file, and makes text from files safe to show in messages. */
-import { visible } from "narses/cli";
+import { visible } from "@narses/admin";
 
 export interface LineProblem {
   /** The line number, counted from 1. */

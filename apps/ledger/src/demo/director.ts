@@ -4,9 +4,10 @@
  */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { ENGINE_TITLES, isEngineName, type ClusterConfig } from "narses";
+import { ENGINE_TITLES, isEngineName } from "@narses/core";
+import type { ClusterConfig } from "narses";
 import { LIES, type DemoAction, type DemoReplica, type DemoView, type Lie } from "../gateway/api.ts";
-import { HttpError } from "narses/cli";
+import { HttpError } from "@narses/cli";
 import { BANKS } from "./founding.ts";
 import type { ReplicaProcess } from "./replica-process.ts";
 

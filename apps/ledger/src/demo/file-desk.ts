@@ -1,5 +1,5 @@
 /** Hands the rows of a visitor's file to their payers' banks, which import them as `narses-ledger import` would. */
-import { CommandError, HttpError } from "narses/cli";
+import { CommandError, HttpError } from "@narses/cli";
 import type { PaymentFile } from "../csv/payment-table.ts";
 import { readPaymentFile } from "../files/payment-file.ts";
 import { payFile, prepareFile, type FileOptions, type PreparedFile } from "../import/file.ts";

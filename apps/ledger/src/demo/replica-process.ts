@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { NarsesError } from "narses";
-import { forkReplica, type ForkedReplica } from "narses/cli";
+import { forkReplica, type ForkedReplica } from "@narses/cli";
 
 /** The programs run the way this process does, either from the sources or bundled. */
 const pathOf = (source: string, bundled: string | URL): string =>

@@ -3,20 +3,18 @@
  * altered and signed with the replica's own key, which is all that an attacker gains from one machine. Only the demo's
  * replicas use this wrapper.
  */
-import type {
-  Batch,
-  ClientConnection,
-  ClusterConfig,
-  Digest,
-  PeerMessage,
-  ReplicaId,
-  ReplicaTransport,
-  Signed,
-  SignedBody,
-  SigningKey,
-  StateMessage,
-} from "narses";
-import { digest, encodeResult, type Codec, type Vote } from "narses/protocol";
+import {
+  digest,
+  type Batch,
+  type ClientConnection,
+  type PeerMessage,
+  type SignedBody,
+  type StateMessage,
+  type Vote,
+} from "@narses/core";
+import type { ReplicaTransport } from "@narses/runtime";
+import type { ClusterConfig, Digest, ReplicaId, Signed, SigningKey } from "narses";
+import { encodeResult, type Codec } from "@narses/wire";
 import type { Lie } from "../gateway/api.ts";
 
 /** The maximum number of conflicting batches that are remembered. The oldest are dropped. */

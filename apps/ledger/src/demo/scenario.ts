@@ -1,7 +1,7 @@
 /** The steps of the demo's scenario. They return what happened, and `main.ts` prints and checks the results. */
 import { join } from "node:path";
 import { assert, type ClusterConfig, type EngineName } from "narses";
-import { collectReports, freePorts, saveReceipt, type ReplicaReport } from "narses/cli";
+import { collectReports, freePorts, saveReceipt, type ReplicaReport } from "@narses/cli";
 import { openConnection, type Connection } from "../cli/connection.ts";
 import type { ImportOptions } from "../import/importer.ts";
 import type { ImportPlan } from "../import/plan.ts";

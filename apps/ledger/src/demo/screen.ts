@@ -2,7 +2,7 @@
  * The demo's progress display. A terminal gets a few lines that update in place, and other outputs get one line per
  * event.
  */
-import type { Output, Stream } from "narses/cli";
+import type { Output, Stream } from "@narses/cli";
 
 const REDRAW_MS = 100;
 

@@ -7,7 +7,7 @@ import { z } from "@hono/zod-openapi";
 import type { OpenAPIHono } from "@hono/zod-openapi";
 import { clusterIdOf } from "narses";
 import { DEMO_ACTIONS } from "../gateway/api.ts";
-import { HttpError, type GatewayGuard } from "narses/cli";
+import { HttpError, type GatewayGuard } from "@narses/cli";
 import { startGateway, type Gateway } from "../gateway/server.ts";
 import { readSite } from "../gateway/site.ts";
 import { BATCH_ID_PATTERN } from "../import/plan.ts";

@@ -3,7 +3,9 @@
  * demo controls.
  */
 import { join } from "node:path";
-import { codecOf, createFileLogger, createTransport, loadHome, startReplica, tuneProcess } from "narses";
+import { createFileLogger, loadHome } from "@narses/host";
+import { createTransport } from "@narses/network";
+import { codecOf, startReplica, tuneProcess } from "narses";
 import { PRODUCT } from "../cli/product.ts";
 import { LIES } from "../gateway/api.ts";
 import { Saboteur } from "./saboteur.ts";

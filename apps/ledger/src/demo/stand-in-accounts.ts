@@ -1,5 +1,5 @@
 /** Opens and funds the stand-ins of visitors' files, and limits how many there are. */
-import { count, HttpError } from "narses/cli";
+import { count, HttpError } from "@narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import { pipeline } from "../import/pipeline.ts";
 import { mayOpen } from "../state-machine/names.ts";

@@ -1,7 +1,7 @@
 /** Formats the demo's final summary and the outcome of each check. */
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { count, fields, seconds, type Output } from "narses/cli";
+import { count, fields, seconds, type Output } from "@narses/cli";
 import { formatForPeople } from "../amount.ts";
 import type { ImportPlan } from "../import/plan.ts";
 import type { Findings } from "./findings.ts";

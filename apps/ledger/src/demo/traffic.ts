@@ -2,7 +2,7 @@
  * Generates a slow, endless stream of payments. It plays the demo's day alternately forwards and with payer and payee
  * swapped, so that no account runs out of money.
  */
-import { count, refusalOf } from "narses/cli";
+import { count, refusalOf } from "@narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import { transferOf, type ImportPlan } from "../import/plan.ts";
 import { bankOf, openAccounts, type Bank } from "./banks.ts";

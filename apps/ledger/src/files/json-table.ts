@@ -4,7 +4,7 @@
  */
 import { CELL_LENGTH_MAX, CSV_ROWS_MAX, type CsvRow } from "../csv/parse.ts";
 import { lineProblem, quoted, type LineProblem } from "../csv/problem.ts";
-import { visible } from "narses/cli";
+import { visible } from "@narses/admin";
 
 /** The maximum number of distinct fields over all objects of a file. */
 const COLUMNS_MAX = 256;

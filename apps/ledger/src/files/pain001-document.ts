@@ -6,7 +6,7 @@
 import { SaxesParser } from "saxes";
 import { CELL_LENGTH_MAX } from "../csv/parse.ts";
 import { lineProblem, quoted, type LineProblem } from "../csv/problem.ts";
-import { visible } from "narses/cli";
+import { visible } from "@narses/admin";
 
 /**
  * The values inside an element, by relative path such as `PmtId/EndToEndId`. Attributes are named like

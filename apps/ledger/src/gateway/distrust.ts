@@ -1,6 +1,6 @@
 /** Counts the answers that clients have rejected because no correct replica would send them. */
-import type { Client, RejectionCode } from "narses";
-import { verdict } from "narses/protocol";
+import { verdict, type RejectionCode } from "@narses/core";
+import type { Client } from "narses";
 import type { Distrust } from "./api.ts";
 
 export function distrustOf(clients: readonly Client[]): readonly Distrust[] {

@@ -3,7 +3,7 @@
  * Nothing is queued for it, so it costs no memory.
  */
 import type { SSEStreamingApi } from "hono/streaming";
-import { HttpError } from "narses/cli";
+import { HttpError } from "@narses/cli";
 
 /** The maximum number of concurrent listeners. A further one is refused, unless another address has more. */
 export const LISTENERS_MAX = 100;

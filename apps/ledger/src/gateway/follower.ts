@@ -4,8 +4,8 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { NarsesError, syncDatabase, type AppClient, type DatabaseSync, type DecodedBlock } from "narses";
-import { HttpError } from "narses/cli";
-import { originOf } from "narses/protocol";
+import { HttpError } from "@narses/cli";
+import { originOf } from "@narses/core";
 import type { BlockRange, Coverage } from "./api.ts";
 import { describeCoverage } from "./coverage.ts";
 import type { History } from "./history.ts";

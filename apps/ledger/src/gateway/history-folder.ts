@@ -6,7 +6,8 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { NarsesError } from "narses";
-import { CommandError, EXIT, openRecords, type RecordStore } from "narses/cli";
+import { CommandError, EXIT } from "@narses/cli";
+import { openRecords, type RecordStore } from "@narses/storage";
 import { admitLoss, History } from "./history.ts";
 
 /** The number of gateways that can keep their histories in one directory at the same time. */

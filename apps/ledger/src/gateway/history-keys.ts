@@ -12,7 +12,7 @@
  *
  * Each list has its own copy of a movement, so a page is one sequential read however large the history is.
  */
-import type { RecordStore } from "narses/cli";
+import type { RecordStore } from "@narses/storage";
 import type { Movement } from "./api.ts";
 
 /** The location of an operation. */

@@ -3,7 +3,7 @@
  * because each line names the block that proves it.
  */
 import type { DecodedBlock } from "narses";
-import type { RecordStore } from "narses/cli";
+import type { RecordStore } from "@narses/storage";
 import type { Effect } from "../postings/movements.ts";
 import { LEGS_MAX } from "../state-machine/limits.ts";
 import type { BlockRange, BlockSummary, Movement } from "./api.ts";

@@ -1,6 +1,6 @@
 /** Answers the requests for lists, statements and search. Every answer says which blocks it covers. */
 import { NarsesError } from "narses";
-import { HttpError } from "narses/cli";
+import { HttpError } from "@narses/cli";
 import type { BlockPage, Found, Movements } from "./api.ts";
 import { DAMAGED, type Follower } from "./follower.ts";
 import type { Cursor } from "./history-keys.ts";

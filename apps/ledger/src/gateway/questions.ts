@@ -7,7 +7,7 @@ import type { LedgerClient } from "../client/ledger-client.ts";
 import type { LedgerQuestion } from "../state-machine/operations.ts";
 import type { AccountAnswer, AccountsAnswer, GrantsAnswer, SummaryAnswer } from "../state-machine/questions.ts";
 import type { Proven } from "./api.ts";
-import { receiptText } from "narses/cli";
+import { receiptText } from "@narses/cli";
 
 /** The maximum number of cached answers. The oldest is evicted first. */
 export const ANSWERS_REMEMBERED_MAX = 500;

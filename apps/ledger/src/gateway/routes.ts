@@ -7,7 +7,7 @@ import type { HttpBindings } from "@hono/node-server";
 import { HTTPException } from "hono/http-exception";
 import { streamSSE } from "hono/streaming";
 import type { Context } from "hono";
-import { HttpError, type GatewayGuard, type GatewayRoutes } from "narses/cli";
+import { HttpError, type GatewayGuard, type GatewayRoutes } from "@narses/cli";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
 import type { Listed } from "./api.ts";

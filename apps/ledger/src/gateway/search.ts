@@ -1,5 +1,5 @@
 /** Searches the history. One request reads a bounded part of it, and says where the next request goes on. */
-import type { RecordStore } from "narses/cli";
+import type { RecordStore } from "@narses/storage";
 import { LEGS_MAX } from "../state-machine/limits.ts";
 import type { BlockSummary, Hit, Movement } from "./api.ts";
 import { cursorKey, latestOf, seqKey, under } from "./history-keys.ts";

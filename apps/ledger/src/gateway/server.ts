@@ -1,7 +1,12 @@
 /** Runs the gateway of Narses with the ledger's own routes and the explorer page. */
 import type { OpenAPIHono } from "@hono/zod-openapi";
-import { startGateway as startWith } from "narses/cli";
-import type { Connection, Gateway as CommonGateway, GatewayGuard, GatewayOptions as CommonOptions } from "narses/cli";
+import {
+  startGateway as startWith,
+  type Connection,
+  type Gateway as CommonGateway,
+  type GatewayGuard,
+  type GatewayOptions as CommonOptions,
+} from "@narses/cli";
 import { openHistory, type FolderOptions } from "./history-folder.ts";
 import { PAGE_HEADER } from "./page-header.ts";
 import { BODY_BYTES_MAX, createApi, describeApi } from "./routes.ts";

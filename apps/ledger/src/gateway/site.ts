@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { extname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { CommandError, EXIT } from "narses/cli";
+import { CommandError, EXIT } from "@narses/cli";
 
 export interface SiteFile {
   readonly type: string;

@@ -1,7 +1,7 @@
 /** The source of the gateway's data. It combines a cluster client, the status of the replicas and the history. */
 import { fetchAgreedBlock, NarsesError, verifyEvidence, type AppClient, type ClusterConfig, type Epochs } from "narses";
-import { forwardBundle, HttpError, receiptText, requireQuorum, type Connection } from "narses/cli";
-import { originOf } from "narses/protocol";
+import { forwardBundle, HttpError, receiptText, requireQuorum, type Connection } from "@narses/cli";
+import { originOf } from "@narses/core";
 import { LedgerClient } from "../client/ledger-client.ts";
 import type { ClusterView, Outcome } from "./api.ts";
 import { Feed, type EventProducer } from "./feed.ts";

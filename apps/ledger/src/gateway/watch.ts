@@ -4,7 +4,8 @@
  */
 import { setMaxListeners } from "node:events";
 import { NarsesError, quorums, type Client, type ClusterConfig, type Notice } from "narses";
-import { confirmedNotices, whyUnanswered, type Connection } from "narses/cli";
+import { confirmedNotices } from "@narses/admin";
+import { whyUnanswered, type Connection } from "@narses/cli";
 import * as z from "zod";
 import { agreementOf, withHead, type Head } from "./agreement.ts";
 import type { Arrow, ClusterView, EvidenceView, RejectionView, ReplicaView } from "./api.ts";

@@ -5,18 +5,19 @@
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { setImmediate as yieldToEventLoop } from "node:timers/promises";
+import { openReplay } from "@narses/mirror";
 import {
   codecOf,
   fetchBlocks,
   NarsesError,
-  openReplay,
   type Application,
   type AppStore,
   type Digest,
   type OrderedStore,
 } from "narses";
-import { CommandError, EXIT } from "narses/cli";
-import { blockHash, hasher, originOf } from "narses/protocol";
+import { CommandError, EXIT } from "@narses/cli";
+import { originOf } from "@narses/core";
+import { blockHash, hasher } from "narses/protocol";
 import { signedMinor } from "../amount.ts";
 import type { Connection } from "../cli/connection.ts";
 import { plainBlock, type LedgerBlock } from "../postings/block.ts";

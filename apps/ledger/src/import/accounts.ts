@@ -1,5 +1,5 @@
 /** Finds which accounts of a payment file exist in the ledger, and which of the others are likely typos. */
-import { refusalOf } from "narses/cli";
+import { refusalOf } from "@narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";

@@ -1,6 +1,6 @@
 /** Names the run of a file in a strict ledger, and describes the file to the ledger before its first payment. */
 import type { SubmitOptions } from "narses";
-import { CommandError, EXIT, refusalOf } from "narses/cli";
+import { CommandError, EXIT, refusalOf } from "@narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
 import { escapedId } from "../csv/id-fault.ts";

@@ -1,5 +1,6 @@
 /** Imports the bytes of a payment file in two steps. The first changes nothing, and the second pays. */
-import { CommandError, EXIT, plural, usage, visible } from "narses/cli";
+import { visible } from "@narses/admin";
+import { CommandError, EXIT, plural, usage } from "@narses/cli";
 import { rulesOfLedger, type Connection } from "../cli/connection.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";

@@ -1,5 +1,5 @@
 /** What an import asks about the rows of its file before it pays, and what it finds. */
-import type { CommandRefusal } from "narses/cli";
+import type { CommandRefusal } from "@narses/cli";
 import type { Payment } from "../csv/formats.ts";
 import type { EqualOrder } from "../state-machine/equal-orders.ts";
 import type { AccountAnswer } from "../state-machine/questions.ts";

@@ -1,5 +1,5 @@
 /** Finds what the importing key may do, and keeps it from opening accounts beyond the grants of its party. */
-import { refusalOf } from "narses/cli";
+import { refusalOf } from "@narses/cli";
 import type { Connection } from "../cli/connection.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import { claimantOf, grantOf, isIbanPrefix, mayOpen } from "../state-machine/names.ts";

@@ -6,7 +6,7 @@
  * final once a round of retries makes no progress.
  */
 import type { Receipt } from "narses";
-import { refusalOf } from "narses/cli";
+import { refusalOf } from "@narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
 import { announce } from "./announce.ts";

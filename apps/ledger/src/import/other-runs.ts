@@ -5,7 +5,7 @@
  * before it pays it. A mark is the announcement of a file with only that row, which those rules remember by its digest.
  */
 import type { SubmitOptions } from "narses";
-import { CommandError, EXIT, refusalOf } from "narses/cli";
+import { CommandError, EXIT, refusalOf } from "@narses/cli";
 import { hasher } from "narses/protocol";
 import { formatMinor } from "../amount.ts";
 import type { Connection } from "../cli/connection.ts";

@@ -1,6 +1,6 @@
 /** Turns a block into plain values, in the form in which `client.blocks` yields them. */
 import { toHex, type Block, type BlockOperation, type DecodedBlock, type Digest } from "narses/client";
-import { decodePayload, decodeResult } from "narses/protocol";
+import { decodePayload, decodeResult } from "@narses/wire";
 
 /** The ledger emits no events. */
 export type LedgerBlock = Omit<DecodedBlock, "events">;

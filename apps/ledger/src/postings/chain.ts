@@ -3,10 +3,13 @@
  * a block is verified before it is used, whichever replica or archive supplies it.
  */
 import { setImmediate as yieldToEventLoop, setTimeout as pause } from "node:timers/promises";
-import { codecOf, fetchBlocks, isBlockUnavailable, NarsesError, toHex, type Block, type Digest } from "narses";
-import type { readArchive } from "narses/admin";
-import { CommandError, EXIT, type Connection } from "narses/cli";
-import { blockHash, hasher, merkleRoot, resultLeaves } from "narses/protocol";
+import { isBlockUnavailable } from "@narses/mirror";
+import { codecOf, fetchBlocks, NarsesError, toHex, type Block, type Digest } from "narses";
+import type { readArchive } from "@narses/admin";
+import { CommandError, EXIT, type Connection } from "@narses/cli";
+import { merkleRoot } from "@narses/crypto";
+import { resultLeaves } from "@narses/wire";
+import { blockHash, hasher } from "narses/protocol";
 import { plainBlock, type LedgerBlock } from "./block.ts";
 
 export type Archive = Awaited<ReturnType<typeof readArchive>>;

@@ -3,7 +3,7 @@
  * answered in several blocks, so a payment between two pages may be counted on one side only.
  */
 import { isDeepStrictEqual } from "node:util";
-import { CommandError, EXIT, type Connection } from "narses/cli";
+import { CommandError, EXIT, type Connection } from "@narses/cli";
 import { signedMinor } from "../amount.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { ReadPage, ReadPages } from "../client/pages.ts";

@@ -1,5 +1,5 @@
 /** Computes the statement of one account for a period, from its proven balance and the blocks that lead to it. */
-import { CommandError, count, EXIT } from "narses/cli";
+import { CommandError, count, EXIT } from "@narses/cli";
 import type { AccountAnswer } from "../state-machine/questions.ts";
 import { positionOfAnswer, type LedgerBlock } from "./block.ts";
 import { effectsOf, type Effect } from "./movements.ts";

@@ -1,6 +1,6 @@
 /** Collects the receipts of an import. The payments of a bundle share one proof, which is written only once. */
 import type { ClusterConfig, Receipt } from "narses";
-import { openReceiptFile } from "narses/cli";
+import { openReceiptFile } from "@narses/cli";
 
 /**
  * The number of bundles that are buffered before the oldest is written. Far fewer are in flight, so a bundle is

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { CommandError, EXIT } from "narses/cli";
+import { CommandError, EXIT } from "@narses/cli";
 
 /** This path is correct from both `src` and `dist`. */
 const directory = new URL("../../verify-page/", import.meta.url);

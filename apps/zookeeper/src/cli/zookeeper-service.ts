@@ -1,8 +1,8 @@
 /** Describes the ZooKeeper service to the generic commands and to those that all services share. */
 import { fileURLToPath } from "node:url";
-import { formatAddress, type GatewayParts, type Service } from "narses/coordination";
+import { formatAddress, type GatewayParts, type Service } from "@narses/coordination/gateway";
 import type { StateMachine } from "narses";
-import { integerOption, usage } from "narses/cli";
+import { integerOption, usage } from "@narses/cli";
 import { BUNDLE_RESERVE_BYTES, REQUEST_BYTES_MAX } from "../protocol/frames.ts";
 import { openService, type ZooKeeperMirror } from "../service/index.ts";
 import { createZooKeeperApp, type ZooKeeperApp, type ZooKeeperGenesis } from "../state-machine/app.ts";

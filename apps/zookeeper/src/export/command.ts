@@ -1,7 +1,7 @@
 /** `export`: writes a data directory from which ZooKeeper starts. It reads a mirror, so it trusts no single replica. */
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { AnswerBuilder } from "narses/coordination";
+import { AnswerBuilder } from "@narses/coordination/gateway";
 import { follow, NarsesError } from "narses";
 import {
   addClusterOptions,
@@ -14,7 +14,7 @@ import {
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import type { ZooKeeperMirror } from "../service/backend.ts";
 import { createZooKeeperApp } from "../state-machine/app.ts";
 import { metaOf } from "../state-machine/work.ts";

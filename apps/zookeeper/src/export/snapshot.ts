@@ -1,6 +1,6 @@
 /** Writes the tree in the format of ZooKeeper's snapshot files. Sessions and their ephemeral nodes are left out. */
-import type { Steps } from "narses/coordination";
-import { namesIn } from "narses/coordination/machine";
+import type { Steps } from "@narses/coordination/gateway";
+import { namesIn } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import { JuteWriter } from "../protocol/jute.ts";
 import { shownNode } from "../state-machine/endings.ts";

@@ -1,6 +1,6 @@
 /** `import`: fills an empty cluster from a running ZooKeeper, and reports what it could not copy. */
 import { readFileSync } from "node:fs";
-import { addressOption, type Address } from "narses/coordination";
+import { addressOption, type Address } from "@narses/coordination/gateway";
 import {
   addClusterOptions,
   argument,
@@ -15,7 +15,7 @@ import {
   type Connection,
   type Exit,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { BUNDLE_RESERVE_BYTES } from "../protocol/frames.ts";
 import { sizeOf } from "../state-machine/nodes.ts";
 import { IMPORTED_NODES_MAX, type ImportedNode, type Operation, type Outcome } from "../state-machine/operations.ts";

@@ -1,7 +1,7 @@
 /** A session with the ZooKeeper from which a tree is copied. It only reads. */
 import { connect, type Socket } from "node:net";
-import { formatAddress, type Address } from "narses/coordination";
-import { CommandError, EXIT } from "narses/cli";
+import { formatAddress, type Address } from "@narses/coordination/gateway";
+import { CommandError, EXIT } from "@narses/cli";
 import { FrameSplitter } from "../protocol/frames.ts";
 import { JuteReader, JuteWriter } from "../protocol/jute.ts";
 import { OP } from "../protocol/requests.ts";

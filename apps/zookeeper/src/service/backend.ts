@@ -1,5 +1,5 @@
 /** What the connections of one gateway share. */
-import { QuorumMonitor, Renewals, RequestMetrics } from "narses/coordination";
+import { QuorumMonitor, Renewals, RequestMetrics } from "@narses/coordination/gateway";
 import { NarsesError, type Logger, type Mirror } from "narses";
 import { RENEWALS_MAX, type Operation, type Outcome } from "../state-machine/operations.ts";
 import type { Ending, Meta } from "../state-machine/work.ts";

@@ -1,6 +1,6 @@
 /** Serves ZooKeeper's clients from a mirror, which trusts no single replica. */
 import type { Socket } from "node:net";
-import type { Pages } from "narses/coordination";
+import type { Pages } from "@narses/gateway";
 import { NarsesError, type Logger } from "narses";
 import { allows } from "../state-machine/acl.ts";
 import type { ZooKeeperApp } from "../state-machine/app.ts";

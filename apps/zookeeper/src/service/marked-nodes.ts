@@ -2,7 +2,7 @@
  * Finds the watch events for the nodes that the end of a session has marked as gone. They must all fire before any
  * later answer. The work follows the nodes or the gateway's watches, whichever are fewer.
  */
-import { attachedNames, type NameRange } from "narses/coordination/machine";
+import { attachedNames, type NameRange } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import { ownedNames } from "../state-machine/endings.ts";
 import { deletionNotes, nodeAt, nodeNamed, type TreeNode } from "../state-machine/nodes.ts";

@@ -1,5 +1,6 @@
 /** The pages for probes and Prometheus. The names without a prefix are those of ZooKeeper's own exporter. */
-import { gatewayPages, stateMetrics, type Metric, type Pages } from "narses/coordination";
+import { stateMetrics } from "@narses/coordination/gateway";
+import { gatewayPages, type Metric, type Pages } from "@narses/gateway";
 import { metaOf } from "../state-machine/work.ts";
 import type { Backend } from "./backend.ts";
 import { outstanding, type Served } from "./words.ts";

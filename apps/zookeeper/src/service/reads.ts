@@ -1,6 +1,6 @@
 /** Answers the requests that need only the mirror's state: reads, and everything about watches. */
-import type { Steps } from "narses/coordination";
-import { ALL_NAMES, attachedNames, lengthOf, namesIn, type NameRange } from "narses/coordination/machine";
+import type { Steps } from "@narses/coordination/gateway";
+import { ALL_NAMES, attachedNames, lengthOf, namesIn, type NameRange } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type { JuteWriter } from "../protocol/jute.ts";
 import { OP, type Local, type PathRead, type WatchLists } from "../protocol/requests.ts";

@@ -6,7 +6,7 @@
  */
 import { createHash } from "node:crypto";
 import type { Socket } from "node:net";
-import { AnswerBuilder, repeatWhileBusy } from "narses/coordination";
+import { AnswerBuilder, repeatWhileBusy } from "@narses/coordination/gateway";
 import { NarsesError } from "narses";
 import type { Body, Local, Request, WriteBody } from "../protocol/requests.ts";
 import { answerFrame, errorIn, eventFrame, reply } from "../protocol/responses.ts";

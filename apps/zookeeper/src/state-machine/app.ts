@@ -1,5 +1,5 @@
 /** The replicated state machine of the ZooKeeper service. */
-import { adoptState, defineServiceMachine, renewLeases, type Signer } from "narses/coordination/machine";
+import { adoptState, defineServiceMachine, renewLeases, type Signer } from "@narses/coordination/machine";
 import { AppRejection, type Application } from "narses";
 import { isSuper } from "./acl.ts";
 import { backlog } from "./backlog.ts";

@@ -1,5 +1,5 @@
 /** The jobs of the ZooKeeper service from version 3 of the rules on. */
-import { defineBacklog, type Backlog } from "narses/coordination/machine";
+import { defineBacklog, type Backlog } from "@narses/coordination/machine";
 import type { Operation } from "./operations.ts";
 
 export type Job =

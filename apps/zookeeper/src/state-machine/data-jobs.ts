@@ -1,5 +1,5 @@
 /** The jobs that keep the price of a write independent of the data that its nodes hold. */
-import { ALL_NAMES, deleteBytes, namesIn, type Spend } from "narses/coordination/machine";
+import { ALL_NAMES, deleteBytes, namesIn, type Spend } from "@narses/coordination/machine";
 import { backlog, type Job } from "./backlog.ts";
 import {
   DISCARDED,

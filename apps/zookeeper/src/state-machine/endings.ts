@@ -2,7 +2,7 @@
  * Deletes the ephemeral nodes of a session from version 3 of the rules on. An operation deletes what its allowance
  * permits, and marks the rest as gone. A job removes those, unless a write meets them first.
  */
-import { attachedNames, type NameRange, type Spend } from "narses/coordination/machine";
+import { attachedNames, type NameRange, type Spend } from "@narses/coordination/machine";
 import { AppRejection, type OrderedReader } from "narses";
 import { backlog } from "./backlog.ts";
 import { nodeNamed, removeNode, type TreeNode } from "./nodes.ts";

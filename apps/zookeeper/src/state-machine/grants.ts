@@ -1,5 +1,5 @@
 /** Applies the parties' grants to the tree. They bind a gateway's key, whereas ACLs bind only its clients. */
-import { getLease, textOf, type GrantTerms, type Signer } from "narses/coordination/machine";
+import { getLease, textOf, type GrantTerms, type Signer } from "@narses/coordination/machine";
 import type { AppReader } from "narses";
 import type { TreeNode } from "./nodes.ts";
 import type { Create } from "./operations.ts";

@@ -8,7 +8,7 @@ import {
   putBytes,
   sortable,
   type StoredBytes,
-} from "narses/coordination/machine";
+} from "@narses/coordination/machine";
 import type { AppReader } from "narses";
 import { hashOf, isValidPath, nameOf, parentOf } from "./paths.ts";
 import { EVENT, type Acl, type Stat } from "./vocabulary.ts";

@@ -1,6 +1,6 @@
 /** Checks paths, and gives each node a name under which the children of one parent are neighbours. */
 import { createHash } from "node:crypto";
-import type { NameRange } from "narses/coordination/machine";
+import type { NameRange } from "@narses/coordination/machine";
 
 /** A longer path fails with "bad arguments". All replicas must use the same value. */
 export const PATH_LENGTH_MAX = 16_384;

@@ -1,5 +1,5 @@
 /** Removes empty containers and expired TTL nodes. One timer waits for the node that is due first. */
-import { budgetOf, namesIn, sortable } from "narses/coordination/machine";
+import { budgetOf, namesIn, sortable } from "@narses/coordination/machine";
 import { DUE, DUE_DIGITS, nodeNamed, postponeNode, removeNode, type TreeNode } from "./nodes.ts";
 import type { Context } from "./operations.ts";
 import { metaOf, saveMeta, type Work } from "./work.ts";

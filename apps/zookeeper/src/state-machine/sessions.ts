@@ -14,7 +14,7 @@ import {
   renewLeases,
   type Signer,
   type Spend,
-} from "narses/coordination/machine";
+} from "@narses/coordination/machine";
 import { AppRejection, defineTable, type Table } from "narses";
 import { busy, deleteOrMark, endingOf, mayEnd } from "./endings.ts";
 import { ownsSession } from "./grants.ts";

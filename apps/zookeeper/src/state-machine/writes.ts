@@ -1,5 +1,5 @@
 /** Executes the writes of a session. The checks run in ZooKeeper's order, so the same error wins. */
-import type { Signer } from "narses/coordination/machine";
+import type { Signer } from "@narses/coordination/machine";
 import { storedAcl, allows } from "./acl.ts";
 import { busy, endingOf } from "./endings.ts";
 import { isShared, mayChange, mayCreate, withLastingAncestor } from "./grants.ts";

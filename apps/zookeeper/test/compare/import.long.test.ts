@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
-import { interrupted } from "narses/cli";
+import { interrupted } from "@narses/cli";
 import { expect, onTestFinished, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { runCommandLine } from "../../src/cli/program.ts";

@@ -1,5 +1,5 @@
 /** Tests that rights belong to the key that signs, whatever session and identities it names. */
-import { ALL_NAMES, getLease, namesIn } from "narses/coordination/machine";
+import { ALL_NAMES, getLease, namesIn } from "@narses/coordination/machine";
 import { expect, test } from "vitest";
 import { chooser, foundService, misbehave, partyOf, type Draws } from "../../../../test/support/services/parties.ts";
 import { OPEN_ACL } from "../../src/state-machine/acl.ts";

@@ -1,5 +1,5 @@
 /** Runs the state machine on the test bench, whose guard executes every operation twice. */
-import { namesIn } from "narses/coordination/machine";
+import { namesIn } from "@narses/coordination/machine";
 import { createTestBench } from "narses/testing";
 import { OPEN_ACL } from "../../src/state-machine/acl.ts";
 import { createZooKeeperApp, type ZooKeeperGenesis } from "../../src/state-machine/app.ts";

@@ -1,6 +1,6 @@
 /** Runs one replica and a gateway in the test's own process. */
 import { join } from "node:path";
-import { createServiceCluster, openListener, startServiceGateway } from "narses/coordination";
+import { createServiceCluster, openListener, startServiceGateway } from "@narses/coordination/gateway";
 import { silentLogger, startReplica, type Logger } from "narses";
 import { onTestFinished } from "vitest";
 import { reservePorts } from "../../../../test/support/ports.ts";

@@ -5,7 +5,7 @@ import { request, type IncomingMessage } from "node:http";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
-import { CommandError, EXIT } from "narses/cli";
+import { CommandError, EXIT } from "@narses/cli";
 
 export interface DemoClient {
   readonly name: string;

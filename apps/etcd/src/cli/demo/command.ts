@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { examples, forkReplica, freePorts, type Command, type CommandContext, type Runner } from "narses/cli";
-import { createServiceCluster, openListener, startServiceGateway } from "narses/coordination";
+import { examples, forkReplica, freePorts, type Command, type CommandContext, type Runner } from "@narses/cli";
+import { createServiceCluster, openListener, startServiceGateway } from "@narses/coordination/gateway";
 import { silentLogger, startReplica } from "narses";
 import { ETCD } from "../etcd-service.ts";
 import { demoFailed, openClient, type DemoClient } from "./clients.ts";

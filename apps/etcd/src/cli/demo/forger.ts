@@ -1,5 +1,8 @@
 /** Makes one replica of the demo Byzantine: it changes a value in the blocks that it sends to gateways. */
-import { createTransport, type ClientConnection, type ReplicaTransport, type TransportContext } from "narses";
+import type { ClientConnection } from "@narses/core";
+import type { TransportContext } from "@narses/host";
+import { createTransport } from "@narses/network";
+import type { ReplicaTransport } from "@narses/runtime";
 
 export class Forger {
   /** The first replica that sends the value becomes the liar, because a gateway takes its blocks from only one. */

@@ -18,7 +18,7 @@ import {
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import type { LedgerClient } from "../../client/ledger-client.ts";
 import { readProvenAccount } from "../../client/proven-account.ts";
 import type { AccountAnswer } from "../../state-machine/questions.ts";

@@ -1,6 +1,8 @@
 /** `admins set` shares the admin rights among the parties, and replaces lost admin keys. */
 import { existsSync } from "node:fs";
-import { approversOf, loadMember, NarsesError } from "narses";
+import { approversOf } from "@narses/client";
+import { loadMember } from "@narses/host";
+import { NarsesError } from "narses";
 import {
   addClusterOptions,
   CommandError,
@@ -14,7 +16,7 @@ import {
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { ADMINS_NAMED_MAX } from "../../state-machine/limits.ts";
 import type { SetAdmins } from "../../state-machine/operations.ts";
 import { pendingOperation, submitApproval } from "../administer.ts";

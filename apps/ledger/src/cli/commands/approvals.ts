@@ -1,4 +1,5 @@
 /** `approvals show | set | withdraw` manages the approvals that admin operations need. */
+import { visible } from "@narses/admin";
 import {
   addClusterOptions,
   argument,
@@ -7,12 +8,11 @@ import {
   EXIT,
   plural,
   usage,
-  visible,
   type ClientFlags,
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { hasher } from "narses/protocol";
 import { approvalCommand, spelledOut } from "../../state-machine/approval-command.ts";
 import { payloadDigest } from "../../state-machine/digest.ts";

@@ -9,7 +9,7 @@ import {
   type CommandContext,
   type Exit,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { auditLedger } from "../../client/audit.ts";
 import { paidMeanwhile } from "../../postings/meanwhile.ts";
 import { INVARIANTS, type Invariant } from "../../state-machine/invariants.ts";

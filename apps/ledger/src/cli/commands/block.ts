@@ -1,13 +1,7 @@
 /** `block show` prints one block with its operations and their results. */
-import {
-  fetchAgreedBlock,
-  fetchBlock,
-  fetchHead,
-  NarsesError,
-  verifyBlockBytes,
-  type Block,
-  type Operation,
-} from "narses";
+import { verifyBlockBytes } from "@narses/client";
+import { fetchBlock } from "@narses/mirror";
+import { fetchAgreedBlock, fetchHead, NarsesError, type Block, type Operation } from "narses";
 import {
   addClusterOptions,
   examples,
@@ -19,8 +13,9 @@ import {
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
-import { decodePayload, decodeResult, NULL_DIGEST } from "narses/protocol";
+} from "@narses/cli";
+import { NULL_DIGEST } from "@narses/core";
+import { decodePayload, decodeResult } from "@narses/wire";
 import { describeOperation } from "../../state-machine/operations.ts";
 import { readOperation } from "../../state-machine/schemas.ts";
 import { withConnection, type Connection } from "../connection.ts";

@@ -1,4 +1,5 @@
 /** `asset create | list | issuer`, `member set | show`, `upgrade` */
+import { visible } from "@narses/admin";
 import {
   addClusterOptions,
   addMemberCommands,
@@ -10,12 +11,11 @@ import {
   refusalOf,
   table,
   usage,
-  visible,
   type ClientFlags,
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { PRODUCT } from "../product.ts";
 import { SWITCH_RULES } from "../../state-machine/notices.ts";
 import { ROLES, type Role } from "../../state-machine/operations.ts";

@@ -1,6 +1,7 @@
 /** `grants plan | show | approve` gives each party its prefixes and its quota of accounts. */
 import { readFileSync, writeFileSync } from "node:fs";
-import { loadMember } from "narses";
+import { loadMember } from "@narses/host";
+import { visible } from "@narses/admin";
 import {
   addClusterOptions,
   argument,
@@ -12,12 +13,11 @@ import {
   requireNewFile,
   table,
   usage,
-  visible,
   type ClientFlags,
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import * as z from "zod";
 import type { LedgerClient } from "../../client/ledger-client.ts";
 import { parties as partiesSchema, revision as revisionSchema } from "../../state-machine/fields.ts";

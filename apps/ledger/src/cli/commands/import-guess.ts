@@ -3,7 +3,8 @@
  * the ledger.
  */
 import { writeFileSync } from "node:fs";
-import { CommandError, count, EXIT, table, visible, type CommandContext, type Exit } from "narses/cli";
+import { visible } from "@narses/admin";
+import { CommandError, count, EXIT, table, type CommandContext, type Exit } from "@narses/cli";
 import { guessMapping } from "../../csv/guess.ts";
 import { readMapping, TO_FILL_IN } from "../../csv/mapping.ts";
 import type { PaymentFile } from "../../csv/payment-table.ts";

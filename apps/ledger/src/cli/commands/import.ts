@@ -1,6 +1,7 @@
 /** `import` validates a whole payment file and then applies each payment once. */
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, resolve } from "node:path";
+import { visible } from "@narses/admin";
 import {
   addClusterOptions,
   argument,
@@ -13,14 +14,13 @@ import {
   plural,
   requireNewFile,
   usage,
-  visible,
   type ClientFlags,
   type Command,
   type CommandContext,
   type Exit,
   type Output,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { formatForPeople } from "../../amount.ts";
 import { FORMATS, type PaymentFormat } from "../../csv/formats.ts";
 import { readMapping, type Mapping } from "../../csv/mapping.ts";

@@ -2,17 +2,9 @@
 import { existsSync, readdirSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
-import {
-  createCluster,
-  ENGINE_TITLES,
-  faultsTolerated,
-  isEngineName,
-  quorums,
-  READS_CHOICES,
-  type CreateClusterOptions,
-  type CreatedCluster,
-  type MemberFile,
-} from "narses";
+import { ENGINE_TITLES, isEngineName, READS_CHOICES } from "@narses/core";
+import type { MemberFile } from "@narses/host";
+import { createCluster, faultsTolerated, quorums, type CreateClusterOptions, type CreatedCluster } from "narses";
 import {
   addInitOptions,
   argument,
@@ -28,7 +20,7 @@ import {
   type CommandContext,
   type InitFlags,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { ASSET_CODE_PATTERN, type Party } from "../../state-machine/operations.ts";
 import { readGenesis, type LedgerGenesis } from "../../state-machine/genesis.ts";
 import { RULES, type Rules } from "../../state-machine/rules.ts";

@@ -1,6 +1,7 @@
 /** `journal export` writes the whole ledger as a plain-text journal. */
 import { closeSync, fsyncSync, ftruncateSync, openSync, rmSync, writeSync } from "node:fs";
 import { clusterIdOf } from "narses";
+import { visible } from "@narses/admin";
 import {
   addClusterOptions,
   argument,
@@ -9,12 +10,11 @@ import {
   EXIT,
   plural,
   requireNewFile,
-  visible,
   type Command,
   type CommandContext,
   type Exit,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { readHistory } from "../../hledger/history.ts";
 import { balancesText, entryText, headText } from "../../hledger/write.ts";
 import type { Archive } from "../../postings/chain.ts";

@@ -1,5 +1,6 @@
 /** `key create` makes a client's key file, and `key change` lets a party's manager add and remove the party's keys. */
 import { clusterIdOf, createKeyFile, loadKeyFile } from "narses";
+import { visible } from "@narses/admin";
 import {
   addClusterOptions,
   argument,
@@ -8,12 +9,11 @@ import {
   EXIT,
   readPassphrase,
   usage,
-  visible,
   type ClientFlags,
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { signingKeyFromSeed, toHex, type SigningKey } from "narses/client";
 import { publicKey as publicKeySchema } from "../../state-machine/fields.ts";
 import { consentText } from "../../state-machine/managers.ts";

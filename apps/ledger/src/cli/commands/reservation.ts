@@ -13,7 +13,7 @@ import {
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { RESERVATION_SECONDS_MAX } from "../../state-machine/limits.ts";
 import type { ReservationAnswer } from "../../state-machine/questions.ts";
 import { withLedger } from "../connection.ts";

@@ -13,7 +13,7 @@ import {
   type CommandContext,
   type ListenFlags,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 
 interface ServeFlags extends ClientFlags, ListenFlags {
   readonly blocks: number;

@@ -1,5 +1,6 @@
 /** `statement` lists the payments of one account between two dates, from verified blocks. */
 import { writeFileSync } from "node:fs";
+import { visible } from "@narses/admin";
 import {
   addClusterOptions,
   argument,
@@ -9,13 +10,12 @@ import {
   requireNewFile,
   table,
   usage,
-  visible,
   type Command,
   type CommandContext,
   type Output,
   type Runner,
-} from "narses/cli";
-import { originOf } from "narses/protocol";
+} from "@narses/cli";
+import { originOf } from "@narses/core";
 import { readDate } from "../../csv/date.ts";
 import type { LedgerBlock } from "../../postings/block.ts";
 import { blocksBackwards } from "../../postings/chain.ts";

@@ -10,7 +10,7 @@ import {
   type CommandContext,
   type Exit,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { formatForPeople, formatMinor } from "../../amount.ts";
 import { paidMeanwhile } from "../../postings/meanwhile.ts";
 import { withConnection, type Connection } from "../connection.ts";

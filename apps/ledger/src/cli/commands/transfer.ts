@@ -15,7 +15,7 @@ import {
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import type { Certified } from "../../client/ledger-client.ts";
 import type { LegsPosted } from "../../state-machine/legs.ts";
 import {

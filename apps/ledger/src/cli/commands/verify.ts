@@ -13,7 +13,7 @@ import {
   type CommandContext,
   type Exit,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { buildVerifyPage } from "../../receipts/verify-page.ts";
 import { describeOperation, type LedgerOperation } from "../../state-machine/operations.ts";
 import { readOperation } from "../../state-machine/schemas.ts";

@@ -1,5 +1,5 @@
 /** Finds the rows that were paid before the ledger became strict. The ledger has them under the older kind of key. */
-import { originOf } from "narses/protocol";
+import { originOf } from "@narses/core";
 import type { Connection } from "../../cli/connection.ts";
 import type { Payment } from "../../csv/formats.ts";
 import { movementOf } from "../../csv/mapped-layout.ts";

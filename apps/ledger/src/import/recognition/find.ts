@@ -1,5 +1,5 @@
 /** Guesses which rows of a file were paid before, in a ledger that is not strict. */
-import { originOf } from "narses/protocol";
+import { originOf } from "@narses/core";
 import type { Connection } from "../../cli/connection.ts";
 import type { Payment } from "../../csv/formats.ts";
 import { quoted } from "../../csv/problem.ts";

@@ -10,7 +10,7 @@
  *
  * The ledger keeps every used key, so these payments are found however old they are.
  */
-import { CommandError, EXIT, plural } from "narses/cli";
+import { CommandError, EXIT, plural } from "@narses/cli";
 import type { Payment } from "../../csv/formats.ts";
 import { dateInMemo } from "../../csv/memo.ts";
 import type { Journal, PaidBefore } from "./journal.ts";

@@ -6,7 +6,7 @@
  * like a file that is paid again on purpose with new lines, such as monthly standing orders. The only difference is
  * that standing orders are not repeated on the same day.
  */
-import { CommandError, count, EXIT, plural } from "narses/cli";
+import { CommandError, count, EXIT, plural } from "@narses/cli";
 import type { Payment } from "../../csv/formats.ts";
 import { dateInMemo } from "../../csv/memo.ts";
 import type { Journal } from "./journal.ts";
