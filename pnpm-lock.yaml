@@ -816,9 +816,6 @@ importers:
       '@narses/connect':
         specifier: workspace:*
         version: link:../connect
-      '@narses/coordination':
-        specifier: workspace:*
-        version: link:../coordination
       '@narses/core':
         specifier: workspace:*
         version: link:../core
@@ -828,9 +825,6 @@ importers:
       '@narses/execution':
         specifier: workspace:*
         version: link:../execution
-      '@narses/gateway':
-        specifier: workspace:*
-        version: link:../gateway
       '@narses/host':
         specifier: workspace:*
         version: link:../host
@@ -840,9 +834,6 @@ importers:
       '@narses/mirror':
         specifier: workspace:*
         version: link:../mirror
-      '@narses/network':
-        specifier: workspace:*
-        version: link:../network
       '@narses/rules':
         specifier: workspace:*
         version: link:../rules
@@ -852,13 +843,13 @@ importers:
       '@narses/simulator':
         specifier: workspace:*
         version: link:../simulator
-      '@narses/storage':
-        specifier: workspace:*
-        version: link:../storage
       '@narses/wire':
         specifier: workspace:*
         version: link:../wire
     devDependencies:
+      '@narses/storage':
+        specifier: workspace:*
+        version: link:../storage
       esbuild:
         specifier: 0.28.2
         version: 0.28.2

@@ -71,7 +71,7 @@ export class Cluster {
   static async create(n: number, parameters: Partial<Parameters> = {}, latency?: Latency): Promise<Cluster> {
     const dir = join(mkdtempSync(join(tmpdir(), "narses-e2e-")), "cluster");
     const ports = await reservePorts(2 * n);
-    const made = await ledger(["init", dir, "--replicas", String(n), "--base-port", String(ports[0])]);
+    const made = await ledger(["init", dir, "--replicas", String(n), "--port", String(ports[0])]);
     if (made.status !== 0) throw new RangeError(`init failed: ${made.stderr}`);
     const cluster = new Cluster(dir, n);
     for (const file of [dir, ...cluster.ids.map((id) => cluster.home(id))].map((where) =>

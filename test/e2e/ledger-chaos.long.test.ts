@@ -11,7 +11,6 @@ interface Imported {
   readonly applied: number;
   readonly replayed: number;
   readonly refused: number;
-  readonly sums: readonly { readonly before: string; readonly after: string; readonly unchanged: boolean }[];
 }
 
 const CHAOS_PAYMENTS = 1_500;
@@ -46,7 +45,6 @@ describe("a ledger on four real replicas", () => {
     writeFileSync(file, `${lines.join("\n")}\n`);
     const first = await importFile(file);
     expect(first).toMatchObject({ payments: total, applied: total, replayed: 0, refused: 0 });
-    expect(first.sums.every((sum) => sum.unchanged)).toBe(true);
     expectOneState(await cluster.settled());
     const again = await importFile(file);
     expect(again).toMatchObject({ applied: 0, replayed: total, refused: 0 });
@@ -70,7 +68,6 @@ describe("a ledger on four real replicas", () => {
     const report = await importFile(chaosFile, CHAOS_BATCH).finally(() => (done = true));
     await striking;
     expect(report).toMatchObject({ payments: CHAOS_PAYMENTS, applied: CHAOS_PAYMENTS, replayed: 0, refused: 0 });
-    expect(report.sums.every((sum) => sum.unchanged)).toBe(true);
     expectOneState(await cluster.settled());
   }, 600_000);
 

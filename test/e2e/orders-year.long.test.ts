@@ -18,7 +18,6 @@ interface Imported {
   readonly applied: number;
   readonly refused: number;
   readonly paymentsMs: number;
-  readonly sums: readonly { readonly unchanged: boolean }[];
 }
 
 /** Returns the CPU seconds that the replicas have used, according to /proc. It returns 0 on a system without /proc. */
@@ -79,11 +78,10 @@ test(`${MONTHS} months of standing orders are paid exactly once, and their chain
       "--batch-id",
       `month-${month}`,
     ];
-    const { applied, refused, sums, paymentsMs } = await year.json<Imported>(["import", file, ...options]);
-    expect({ applied, refused, sums }).toMatchObject({
+    const { applied, refused, paymentsMs } = await year.json<Imported>(["import", file, ...options]);
+    expect({ applied, refused }).toMatchObject({
       applied: ORDERS_A_MONTH,
       refused: 0,
-      sums: [{ unchanged: true }],
     });
     ms += paymentsMs;
     process.stdout.write(`month ${month}: ${Math.round((applied * 1_000) / paymentsMs)} payments/s\n`);

@@ -47,7 +47,7 @@ interface Verified {
 
 test("a year of blocks is pruned to its last month, and verifies", async () => {
   const [port = 0] = await reservePorts(4);
-  expect(await ledger(["init", dir, "--replicas", "4", "--base-port", String(port)])).toMatchObject({ status: 0 });
+  expect(await ledger(["init", dir, "--replicas", "4", "--port", String(port)])).toMatchObject({ status: 0 });
   const homes = [0, 1, 2, 3].map((id) => join(dir, `replica-${id}`));
   const often = {
     checkpointInterval: 4,

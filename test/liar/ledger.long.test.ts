@@ -33,7 +33,7 @@ async function collect<T>(items: AsyncIterable<T>): Promise<readonly T[]> {
 
 async function growLedger(site: GrownCluster, ...flags: readonly string[]): Promise<void> {
   const settings = [...flags, ...Object.entries(PARAMETERS).map(([name, value]) => `--set ${name}=${value}`)];
-  await ledger(site, `init @old --replicas 1 --base-port ${await site.port()} --asset EUR:2 ${settings.join(" ")}`);
+  await ledger(site, `init @old --replicas 1 --port ${await site.port()} --asset EUR:2 ${settings.join(" ")}`);
   await site.grow(app, async (client, amount) => {
     await client.submit({ type: "account.create", id: "alice", opening: [{ asset: "EUR", amount: "100.00" }] });
     await client.submit({ type: "account.create", id: "bob" });

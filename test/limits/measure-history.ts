@@ -134,7 +134,7 @@ function measureTables(): void {
 }
 
 try {
-  ledger(`init bank --base-port ${await freePorts(4)} --asset EUR:2`);
+  ledger(`init bank --port ${await freePorts(4)} --asset EUR:2`);
   await Promise.all([0, 1, 2].map((id) => start(id)));
   await measureState();
   measureStatement();

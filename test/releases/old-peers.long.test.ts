@@ -41,7 +41,9 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
     const { clusterPath, homes } = await oldestCluster(1);
     const { log } = await started(startReplica, homes[0] ?? "");
     const open = await clientOf(release, temporaryDirectory());
-    await expect(open(readFileSync(clusterPath, "utf8"))).rejects.toThrow(ADVICE);
+    const logger = recordingLogger();
+    await expect(open(readFileSync(clusterPath, "utf8"), logger)).rejects.toMatchObject({ code: "NOT_CONNECTED" });
+    expect(JSON.stringify(logger.lines)).toContain(ADVICE);
     expect(log()).toContain("it runs a release of Narses before 0.7");
     await using client = await connect({ cluster: clusterPath, app, timeouts });
     expect((await client.submit(1)).result).toBe(1);

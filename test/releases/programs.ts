@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
-import type { AppClient, startReplica } from "narses";
+import type { AppClient, Logger, startReplica } from "narses";
 import { COMMITS, type OldRelease } from "./history.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
@@ -47,13 +47,13 @@ const CLIENT = `
 import { clusterIdOf, connect, parseClusterFile } from "./packages/client/src/index.ts";
 import { generateSeed, signingKeyFromSeed } from "./packages/crypto/src/index.ts";
 import { createClientTransport } from "./packages/network/src/index.ts";
-export async function open(text) {
+export async function open(text, logger) {
   const cluster = parseClusterFile(text);
-  const transport = createClientTransport({ cluster, clusterId: clusterIdOf(cluster) });
+  const transport = createClientTransport({ cluster, clusterId: clusterIdOf(cluster), logger });
   return connect({ cluster, transport, key: signingKeyFromSeed(generateSeed()), timeouts: { connectMs: 10000 } });
 }`;
 
-export type Open = (clusterFileText: string) => Promise<AppClient>;
+export type Open = (clusterFileText: string, logger?: Logger) => Promise<AppClient>;
 
 /**
  * Each copy of libp2p adds two listeners to `node:cluster` for good. A test loads the clients of all releases into one

@@ -63,7 +63,7 @@ async function start(id: number): Promise<void> {
 }
 
 beforeAll(async () => {
-  expect((await run("init", bank, "--base-port", String((await reservePorts(4))[0]))).exit).toBe(0);
+  expect((await run("init", bank, "--port", String((await reservePorts(4))[0]))).exit).toBe(0);
   const file = join(bank, "cluster.json");
   const cluster = JSON.parse(readFileSync(file, "utf8")) as { parameters: object };
   const changed = JSON.stringify({

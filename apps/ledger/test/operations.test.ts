@@ -61,7 +61,7 @@ beforeAll(async () => {
   program = await bundleProgram(new URL("../src/main.ts", import.meta.url));
   // The tests expect view 0, so a primary that starts late or runs slowly must not be replaced.
   const patience = ["--set", "requestTimeoutTicks=6000", "--set", "disconnectTimeoutTicks=6000"];
-  expect((await run("init", bank, "--base-port", String((await reservePorts(4))[0]), ...patience)).exit).toBe(0);
+  expect((await run("init", bank, "--port", String((await reservePorts(4))[0]), ...patience)).exit).toBe(0);
   replicas.push(...(await Promise.all([0, 1, 2, 3].map(start))));
   // A replica prints that it is ready before it has reached its peers.
   for (const { admin } of replicas) {

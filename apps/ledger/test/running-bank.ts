@@ -25,7 +25,7 @@ export class RunningBank {
     const made = await bank.run(
       "init",
       bank.path("bank"),
-      "--base-port",
+      "--port",
       String(await freePorts(4)),
       "--asset",
       "EUR:2",

@@ -38,7 +38,7 @@ export class Bank {
       bank.#adminPort = port + N;
       const help = execFileSync(process.execPath, [bank.#program, "init", "--help"], { encoding: "utf8" });
       const rules = ["--strict", ...(help.includes("--rules ") ? ["--rules", "6"] : [])];
-      await bank.run("init", join(bank.directory, "bank"), "--base-port", String(port), "--asset", "CZK:2", ...rules);
+      await bank.run("init", join(bank.directory, "bank"), "--port", String(port), "--asset", "CZK:2", ...rules);
       await Promise.all(Array.from({ length: N }, (_, id) => bank.#start(id)));
       return bank;
     } catch (error) {

@@ -19,6 +19,9 @@ async function roundsBeforeStep(firstAt: (round: number) => readonly number[]) {
     status: () => ({ connected: [0, 1, 2, 3], missing: [] }),
     call: async (replica: number) => ({
       uptimeMs: 0,
+      release: "0.8.0",
+      features: [],
+      appVersions: { latest: 1 },
       halted: null,
       engine: { view: 0, active: true, primary: 0, stableSeq: 100 },
       head: { seq: 100, block: HASH, stateRoot: HASH },

@@ -148,11 +148,12 @@ describe("client.query with fast consistency", () => {
 
   it("falls back to ordering if the result is missing or does not match its digest", async () => {
     const { client } = await openWith(() => ({
-      raw: { seq: 5, since: 5, digest: hasher.sha256(encodeResult({ status: "ok", value: 7 })) },
+      raw: { epoch: 0, seq: 5, since: 5, digest: hasher.sha256(encodeResult({ status: "ok", value: 7 })) },
     }));
     expect(await client.query("question", { consistency: "fast" })).toMatchObject({ consistency: "ordered" });
     const swapped = await openWith((_, full) => ({
       raw: {
+        epoch: 0,
         seq: 5,
         since: 5,
         digest: hasher.sha256(encodeResult({ status: "ok", value: 7 })),
@@ -169,7 +170,7 @@ describe("client.query with fast consistency", () => {
   it("rejects with APP_REJECTED when a quorum agrees that the state machine refuses", async () => {
     const result = encodeResult({ status: "rejected", code: "NO_ACCOUNT", message: "none", data: { id: "x" } });
     const { client } = await openWith((_, full) => ({
-      raw: { seq: 5, since: 5, digest: hasher.sha256(result), ...(full && { result }) },
+      raw: { epoch: 0, seq: 5, since: 5, digest: hasher.sha256(result), ...(full && { result }) },
     }));
     await expect(client.query("question", { consistency: "fast" })).rejects.toMatchObject({
       code: "APP_REJECTED",

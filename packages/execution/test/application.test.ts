@@ -191,7 +191,7 @@ describe("ranges", () => {
     }
   });
 
-  test("work under the guard on a store that was written for release 0.2 and lacks `keys`", () => {
+  test("work under the guard on a store that lacks `keys`", () => {
     const app = guardDeterminism({ apply: () => null, query: (_, { store }) => (store as OrderedReader).keys() });
     const store = { get: () => 1, range: () => [{ key: "a", value: 1 }] };
     expect(app.query?.(null, { store } as never)).toEqual(["a"]);

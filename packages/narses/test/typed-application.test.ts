@@ -70,19 +70,15 @@ test("an async handler is a type error, and is refused at run time", () => {
   expect(() => defineApplication({ operation, handlers, question, questions: waiting as never })).toThrow(TypeError);
 });
 
-test("a single query function keeps working, but not beside questions", async () => {
-  const bench = await createTestBench(
-    defineApplication({ operation, handlers, question, query: ({ type }) => type.length }),
-  );
-  const answer = bench.query({ type: "total" });
-  expectTypeOf(answer).toEqualTypeOf<number>();
-  expect(answer).toBe(5);
+test("the single query function of a stored rules file keeps working, but not beside questions", async () => {
+  const stored = { operation, handlers, question, query: ({ type }: { type: string }) => type.length };
+  expect((await createTestBench(defineApplication(stored))).query({ type: "total" })).toBe(5);
   const questions = { total: () => 0, above: () => true };
-  expect(() => defineApplication({ operation, handlers, question, questions, query: () => 0 })).toThrow(TypeError);
+  expect(() => defineApplication({ ...stored, questions })).toThrow(TypeError);
   expect(() => defineApplication({ operation, handlers, questions })).toThrow(TypeError);
 });
 
-test("a wrapper that is generic in all types of a client gets the type of its answers, as in release 0.3", () => {
+test("a wrapper that is generic in all types of a client gets the type of its answers", () => {
   const ask = async <Op, Result, Question, Answer, Types extends AppTypes>(
     client: AppClient<Op, Result, Question, Answer, Types>,
     asked: Question,

@@ -12,7 +12,7 @@ const app = defineApplication({
     z.object({ type: z.literal("expire"), id: z.string() }),
     z.object({ type: z.literal("huge"), id: z.string() }),
   ]),
-  question: z.object({ after: z.string(), reverse: z.boolean() }),
+  question: z.object({ type: z.literal("page"), after: z.string(), reverse: z.boolean() }),
   handlers: {
     write({ id, text }, { store, publicKey, schedule, time, refusal }) {
       if (notes.get(store, id) !== undefined) throw refusal("EXISTS", "the note exists");
@@ -26,8 +26,10 @@ const app = defineApplication({
     },
     huge: ({ id }, { store }) => notes.put(store, id, { owner: "", size: 1n }),
   },
-  query: (page, { store, caller }) =>
-    notes.page(store, { ...page, limit: 2 }).map(({ id, value }) => [id, value.owner === toHex(caller().publicKey)]),
+  questions: {
+    page: ({ type: _type, ...page }, { store, caller }) =>
+      notes.page(store, { ...page, limit: 2 }).map(({ id, value }) => [id, value.owner === toHex(caller().publicKey)]),
+  },
 });
 
 describe("a test bench", () => {
@@ -47,11 +49,11 @@ describe("a test bench", () => {
   test("pages within a prefix in both directions, and tells a query who asks", async () => {
     const bench = await createTestBench(app);
     for (const id of ["a", "b", "b2", "c"]) bench.apply({ type: "write", id }, { as: id });
-    expect(bench.query({ after: "b", reverse: false }, { as: "c" })).toEqual([
+    expect(bench.query({ type: "page", after: "b", reverse: false }, { as: "c" })).toEqual([
       ["b2", false],
       ["c", true],
     ]);
-    expect(bench.query({ after: "b", reverse: true }, { as: "c" })).toEqual([["a", false]]);
+    expect(bench.query({ type: "page", after: "b", reverse: true }, { as: "c" })).toEqual([["a", false]]);
     const keysAfter = (after: string, reverse: boolean) =>
       bench.store.range({ prefix: "note/b", after, reverse }).length;
     expect([keysAfter("a", false), keysAfter("a", true), keysAfter("z", false), keysAfter("z", true)]).toEqual([

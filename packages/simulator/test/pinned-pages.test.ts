@@ -119,6 +119,10 @@ test("a page without an end makes the same calls of the store as in release 0.6"
   const callsOf = (table: typeof posts, search: object, page: object) => {
     const calls: unknown[] = [];
     const store: OrderedReader = {
+      keys(range) {
+        calls.push({ keys: range });
+        return state.keys(range);
+      },
       get(key) {
         calls.push(key);
         return state.get(key);

@@ -1,6 +1,6 @@
 /**
  * The parts of this package that run without LevelDB, for simulators and for code that must not load a native module.
- * They are the vote log and the superblock over any `FileSystem`, the state over any `StateBackend`, and the in-memory
+ * They are the vote log and the superblock over any `FileSystem`, the state over any `PageBackend`, and the in-memory
  * stores.
  */
 export type { File, FileSystem } from "./files/file-system.ts";
@@ -16,7 +16,7 @@ export { tableEntries, treeOf } from "./snapshot/layout.ts";
 export { firstDifferingKey } from "./state/proof.ts";
 export type { StateStaging } from "./state/staging.ts";
 export { STATE_VALUE_BYTES_MAX } from "./state/page.ts";
-export type { BackendSnapshot, PageBackend, StateBackend, StateWrite } from "./state/backend.ts";
+export type { BackendSnapshot, PageBackend, StateWrite } from "./state/backend.ts";
 export { MemoryBackend } from "./state/memory-backend.ts";
 export { memoryBlockStore, type MemoryBlockStore } from "./blocks/memory-block-store.ts";
 export { createSuperblock, readSuperblock, superblockExists, updateSuperblock, type Superblock } from "./superblock.ts";

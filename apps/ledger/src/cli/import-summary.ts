@@ -13,10 +13,6 @@ import { GUESSED, type RowResult } from "../import/results.ts";
 /** What a file moves of one asset. All amounts are decimal text. */
 export interface SumLine {
   readonly asset: string;
-  /** @deprecated These three state what double entry guarantees, for older scripts. `totals` measures the sum. */
-  readonly before: string;
-  readonly after: string;
-  readonly unchanged: true;
   /** Total of the file's payments. */
   readonly moved: string;
   readonly supply: string;
@@ -163,12 +159,8 @@ export async function sumLines(ledger: LedgerClient, totals: ImportPlan["totals"
   const { assets } = (await ledger.ask({ type: "assets" })).result;
   return [...totals].map(([asset, moved]) => {
     const { decimals = 0, supply = "0" } = assets.find(({ code }) => code === asset) ?? {};
-    const zero = formatMinor(0n, decimals);
     return {
       asset,
-      before: zero,
-      after: zero,
-      unchanged: true,
       moved: formatForPeople(moved, decimals),
       supply: formatForPeople(signedMinor(supply, decimals), decimals),
     };

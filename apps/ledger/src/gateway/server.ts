@@ -77,7 +77,7 @@ export async function startGateway(connection: Connection, options: GatewayOptio
     ...options,
     isOwnPage,
     connection: () => connection,
-    // Release 0.2 served plain HTTP on any address if it had tokens, and left TLS to a proxy.
+    // With tokens, this gateway serves plain HTTP on any address, and leaves TLS to a proxy.
     behindProxy: tokens !== undefined,
     rate: RATE,
     bodyBytesMax: BODY_BYTES_MAX,

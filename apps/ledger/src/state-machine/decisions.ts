@@ -105,7 +105,13 @@ function withoutEffects(context: OperationContext): OperationContext {
   const ignore = (): void => undefined;
   return {
     ...context,
-    store: { get: (key) => store.get(key), range: (range) => store.range(range), put: ignore, delete: ignore },
+    store: {
+      get: (key) => store.get(key),
+      range: (range) => store.range(range),
+      keys: (range) => store.range(range).map(({ key }) => key),
+      put: ignore,
+      delete: ignore,
+    },
     schedule: ignore,
     cancel: () => false,
   };

@@ -57,26 +57,16 @@ export interface AppEntry {
   readonly value: unknown;
 }
 
-type ListKeys = (range?: KeyRange) => readonly string[];
-
-interface OptionalKeys {
+/** A reader that can also list keys in order. */
+export interface OrderedReader extends AppReader {
   /**
-   * Returns the keys of a range, in key order. It reads no values, so it is much cheaper than `range`. Every store that
-   * Narses provides has this method. A test double may omit it if the code under test does not call it.
+   * Returns the keys of a range, in key order. It reads no values, so it is much cheaper than `range`.
    *
    * @throws the errors of `range`.
    * @example
    * for (const key of store.keys({ prefix: "expired/", limit: 100 })) store.delete(key);
    */
-  keys?: ListKeys;
-}
-
-// Stores written for release 0.2 lack `keys`, and programs of release 0.3 call it without a check. Both compile,
-// because a mapped type keeps the member optional, but adds no `undefined` to a type that mentions `void`.
-type CallableKeys = { [Name in keyof OptionalKeys]: ListKeys | (ListKeys & void) };
-
-/** A reader that can also list keys in order. */
-export interface OrderedReader extends AppReader, CallableKeys {
+  keys(range?: KeyRange): readonly string[];
   /**
    * Returns the entries of a range, in key order. Use `allEntries` for ranges of any length.
    *

@@ -63,7 +63,7 @@ export function keyBounds(range: KeyRange, limitMax: number = RANGE_LIMIT_MAX): 
   };
 }
 
-/** Returns the same range without `after`, which proofs and older replicas do not know. The range must be valid. */
+/** Returns the same range without `after`, which proofs do not know. The range must be valid. */
 export function withoutAfter({ after, ...range }: KeyRange): KeyRange {
   if (after === undefined) return range;
   const { prefix, ...bounded } = range;
@@ -102,7 +102,7 @@ export function keysInRange(keys: Iterable<string>, bounds: KeyBounds): readonly
   return notCut((reverse ? found.reverse() : found).slice(0, limit), bounds);
 }
 
-/** Calls `store.keys`. A store that a program made for release 0.2 lacks that method, so its `range` is used. */
+/** Calls `store.keys`. A stored rules file may pass a store of its own without that method, so its `range` is used. */
 export function keysOfStore(
   store: Pick<OrderedReader, "range"> & Partial<OrderedReader>,
   range: KeyRange | undefined,

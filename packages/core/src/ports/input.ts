@@ -23,8 +23,6 @@ export type Input<P extends Protocol = Pbft> =
       readonly wallMs: number;
       readonly monotonicMs?: number;
       readonly ticks?: number;
-      /** @deprecated No engine reads it. */
-      readonly busyMs?: number;
     }
   /** A client's bundle that the runtime has admitted. Its signature is valid, and it is not fully executed yet. */
   | {

@@ -72,7 +72,7 @@ async function blockBytes(client: Pick<Client, "call">, replica: number, seq: nu
 
 /**
  * Fetches one block from one replica and computes its hash locally. The block is not verified.
- * @deprecated Use `fetchAgreedBlock` or `client.blocks`, which one faulty replica cannot deceive.
+ * Use `fetchAgreedBlock` unless a user has chosen the replica, because a faulty one can send anything.
  * @throws NarsesError BLOCKS_MISSING or BLOCKS_PRUNED when this replica lacks the block.
  */
 export async function fetchBlock(

@@ -12,7 +12,6 @@ import {
   type MemoryBlockStore,
   type PageBackend,
   type PageId,
-  type StateBackend,
   type StateWrite,
 } from "@narses/storage/portable";
 import type { Codec } from "@narses/wire";
@@ -37,7 +36,7 @@ function rotted(bytes: Uint8Array): Uint8Array {
   return copy;
 }
 
-export class ProcessBackend implements StateBackend<PageId> {
+export class ProcessBackend implements PageBackend<PageId> {
   readonly name = "state";
   private readonly inner: MemoryBackend<PageId>;
   private readonly disk: Pick<ReplicaDisk, "rottenPages" | "misreadPages" | "health" | "pageFiles">;
@@ -72,10 +71,9 @@ export class ProcessBackend implements StateBackend<PageId> {
     return rottenPages.has(id) ? rotted(bytes) : bytes;
   }
 
-  record: StateBackend<PageId>["record"] = (kind) => this.inner.record(kind);
-  leaves: StateBackend<PageId>["leaves"] = () => this.inner.leaves();
-  staged: StateBackend<PageId>["staged"] = () => this.inner.staged();
-  keys: StateBackend<PageId>["keys"] = (prefix, limit) => this.inner.keys(prefix, limit);
+  record: PageBackend<PageId>["record"] = (kind) => this.inner.record(kind);
+  leaves: PageBackend<PageId>["leaves"] = () => this.inner.leaves();
+  staged: PageBackend<PageId>["staged"] = () => this.inner.staged();
 
   write(write: StateWrite<PageId>): Promise<void> {
     this.underWay.push(write);

@@ -55,8 +55,8 @@ export interface FrozenState {
 export type PageWrite = StateWrite<PageId> & Required<Pick<StateWrite<PageId>, "pages">>;
 
 /**
- * Returns the page that has the hash `leaf`. That is `found`, unless the backend has returned an outdated version.
- * @throws NarsesError DATA_CORRUPT if no stored version matches. The backend is notified of it first.
+ * Returns the page `found` if it has the hash `leaf`.
+ * @throws NarsesError DATA_CORRUPT if it has another hash. The backend is notified of it first.
  */
 export function verifiedPage(
   { hasher, backend }: { readonly hasher: Hasher; readonly backend: PageBackend<PageId> },
@@ -64,9 +64,7 @@ export function verifiedPage(
   leaf: Uint8Array,
   found: Uint8Array = new Uint8Array(0),
 ): Uint8Array {
-  const matches = (page: Uint8Array): boolean => bytesEqual(leafHash(hasher, page), leaf);
-  if (matches(found)) return found;
-  for (const version of backend.versions?.(id) ?? []) if (matches(version)) return version;
+  if (bytesEqual(leafHash(hasher, found), leaf)) return found;
   const { name: path } = backend;
   const bucket = bucketOfId(id);
   const error = dataCorrupt(`page ${id} of state ${path} does not match its hash`, FETCH_STATE, { path, bucket });

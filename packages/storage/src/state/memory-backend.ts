@@ -1,15 +1,13 @@
 /**
  * An in-memory backend for the state. Like a disk, it keeps what was written for the next store that is opened on it.
  */
-import { isBranch } from "../split/branch.ts";
-import { bucketOfId, compareIds, isValueName, type PageId } from "../split/names.ts";
-import type { BackendSnapshot, RecordKind, StateBackend, StateWrite } from "./backend.ts";
-import { KeyList } from "./list-keys.ts";
+import { compareIds, type PageId } from "../split/names.ts";
+import type { BackendSnapshot, PageBackend, RecordKind, StateWrite } from "./backend.ts";
 
 const ascending = <Id extends PageId>(map: ReadonlyMap<Id, Uint8Array>): readonly (readonly [Id, Uint8Array])[] =>
   [...map].sort(([a], [b]) => compareIds(a, b));
 
-export class MemoryBackend<Id extends PageId = number> implements StateBackend<Id> {
+export class MemoryBackend<Id extends PageId = number> implements PageBackend<Id> {
   readonly name = "memory";
   #records: Map<RecordKind, Uint8Array> = new Map();
   #pages: ReadonlyMap<Id, Uint8Array> = new Map();
@@ -77,12 +75,6 @@ export class MemoryBackend<Id extends PageId = number> implements StateBackend<I
   snapshot(): BackendSnapshot<Id> {
     const pages = this.#pages;
     return { page: (bucket) => Promise.resolve(pages.get(bucket)), close: () => Promise.resolve() };
-  }
-
-  keys(prefix: string, limit: number): Promise<readonly string[]> {
-    const list = new KeyList(prefix, limit);
-    for (const [id, page] of this.#pages) if (!isValueName(id) && !isBranch(page)) list.add(bucketOfId(id), page);
-    return Promise.resolve(list.sorted());
   }
 
   close(): Promise<void> {

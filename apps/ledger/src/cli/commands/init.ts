@@ -29,7 +29,6 @@ import { addGrantOptions, collect, needOfSixthRules, partyOf, withGrants, type G
 import { ALL_LEDGERS, NEW_LEDGERS, PRODUCT } from "../product.ts";
 
 interface Flags extends InitFlags, GrantFlags {
-  readonly basePort?: number;
   readonly clients: "open" | "listed" | "application";
   readonly reads?: (typeof READS_CHOICES)[number];
   readonly asset?: readonly string[];
@@ -62,7 +61,7 @@ function parseAsset(text: string): Asset {
   return { code, decimals: Number(decimals), issuer: issuer.length === 0 ? undefined : issuer.join(":") };
 }
 
-/** Reports the mistakes in the options that release 0.2 already had, with the exit status that it gave them. */
+/** Reports the mistakes in the size of the cluster, its ports and its directory. */
 function checkOptions(directory: string, { engine, hosts = [], members, port, ...options }: InitOptions): void {
   const wrong = hosts.find(
     (host) => isIP(host) === 0 && !/^(?:[A-Za-z0-9.-]{1,253}|\[[\dA-Fa-f:.]+\])(?::\d+)?$/.test(host),
@@ -79,10 +78,7 @@ function checkOptions(directory: string, { engine, hosts = [], members, port, ..
       "f",
     );
   if (port !== undefined && hosts.length < 2 && port + replicas - 1 > 65_535)
-    throw usage(
-      `--base-port ${port} leaves no room for ${replicas} ports up to 65535; choose a lower one`,
-      "base-port",
-    );
+    throw usage(`--port ${port} leaves no room for ${replicas} ports up to 65535; choose a lower one`, "port");
   if (members === undefined && existsSync(directory) && readdirSync(directory).length > 0) {
     throw new CommandError(
       "DIRECTORY_NOT_EMPTY",
@@ -179,9 +175,8 @@ function explain(directory: string, { cluster, homes }: CreatedCluster, { passph
 
 async function init(context: CommandContext, args: readonly (string | undefined)[], flags: Flags): Promise<undefined> {
   const directory = argument(args, 0);
-  const { basePort, clients, reads, asset, approvals, grant, quotaAccounts, strict, rules } = flags;
+  const { clients, reads, asset, approvals, grant, quotaAccounts, strict, rules } = flags;
   const made = await initialize(directory, {
-    ...(basePort !== undefined && { port: basePort }),
     ...(await readInitOptions(flags)),
     ...(asset !== undefined && { asset }),
     ...(approvals !== undefined && { approvals }),
@@ -211,7 +206,6 @@ export function addInit(command: Command, runner: Runner): void {
         "(default: the oldest that the other options allow)",
       integerOption(4, RULES),
     )
-    .option("--base-port <PORT>", "the same as --port", integerOption(1, 65_535))
     .addOption(
       new Option("--clients <WHO>", "who may submit: any key, listed keys only, or the ledger's members and managers")
         .choices(["open", "listed", "application"])
@@ -231,7 +225,7 @@ export function addInit(command: Command, runner: Runner): void {
   runner.run(
     examples(command, [
       "narses-ledger init ./bank --strict --rules 6",
-      "narses-ledger init ./bank --replicas 7 --base-port 9000 --asset EUR:2 --asset XAU:8",
+      "narses-ledger init ./bank --replicas 7 --port 9000 --asset EUR:2 --asset XAU:8",
       "narses-ledger init ./bank --member a.json --member b.json --member c.json --member d.json --asset EUR:2:acme",
       "narses-ledger init ./bank --member a.json … --member d.json --grant a=ABANK: … --grant d=DBANK:",
     ]),
