@@ -55,7 +55,8 @@ test("every link leads to a file, and to a heading that exists", () => {
 });
 
 test("the README and the manual link only to files that are in the installed package", () => {
-  const isShipped = (path: string): boolean => path.startsWith(MANUAL) || ["README.md", "LICENSE"].includes(path);
+  const isShipped = (path: string): boolean =>
+    path.startsWith(MANUAL) || ["README.md", "CHANGELOG.md", "LICENSE"].includes(path);
   const leaving = links.filter(({ page, target }) => isShipped(page) && !isShipped(target));
   expect(leaving.map(({ page, href }) => `${page}: ${href}`)).toEqual([]);
 });

@@ -11,6 +11,7 @@ const MAY_NAME_OLD_RELEASES = [
   "apps/docs/contributing/releases.md",
   // Each figure names the version that was measured.
   "apps/docs/performance/figures.md",
+  "apps/docs/performance/long-history.md",
 ];
 const GENERATED = "This page is generated from the source";
 

@@ -1,5 +1,5 @@
 /** Gets the help of most commands without starting a process. */
-import { runCommandLine as runNarses } from "@narses/cli";
+import { runCommandLine as runNarses } from "narses/cli";
 import { runCommandLine as runEtcd } from "../../apps/etcd/src/cli/program.ts";
 import { runCommandLine as runLedger } from "../../apps/ledger/src/cli/program.ts";
 import { runCommandLine as runZooKeeper } from "../../apps/zookeeper/src/cli/program.ts";
