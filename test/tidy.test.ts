@@ -105,6 +105,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "coordination/gateway",
   "coordination/machine",
   "mirror/core",
+  "rules/sources",
 ]);
 
 /** The folders and files of `runtime/src`, lowest first. Each imports only from those before it. */

@@ -14,8 +14,7 @@ const TOPICS = [
   ["Configuration", /core\/src\/\w+\/(config|parameters|engines|quorum|origin)|membership\/src\/cluster-file/],
   ["Reconfiguration", /membership\/src|client\/src\/(epochs|cluster)/],
   ["Monitoring", /\/(diagnostics|telemetry|offline)\/|core\/src\/ports\/tracer/],
-  ["Transports", /network\/src/],
-  ["Ports", /core\/src\/ports\/ports|runtime\/src\/base/],
+  ["Ports", /network\/src|core\/src\/ports\/ports|runtime\/src\/base/],
   ["Errors and helpers", /core\/src\/\w+\/(errors|assert|hex|ids|reject)|client\/src/],
   ["Engines and messages", /./],
 ];

@@ -36,6 +36,7 @@ const typedoc = await Application.bootstrapWithPlugins({
   skipErrorChecking: true,
   disableSources: true,
   excludeExternals: true,
+  excludeInternal: true,
   excludePrivate: true,
   hidePageHeader: true,
   hideBreadcrumbs: true,

@@ -1,6 +1,6 @@
 /**
- * The browser bundle of the client: everything `@narses/client` exports, offline verification included, as one classic
- * script that defines `narses`. When this file runs as a program, it writes the script to
+ * The browser bundle of the client: everything that `narses/client` exports, except `connect` and its libp2p, as one
+ * classic script that defines `narses`. When this file runs as a program, it writes the script to
  * packages/client/dist/browser and prints its size.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -10,7 +10,7 @@ import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 
 /** The maximum size of the bundle after compression. */
-export const BUNDLE_GZIP_BYTES_MAX = 107_000;
+export const BUNDLE_GZIP_BYTES_MAX = 84_000;
 
 const client = fileURLToPath(new URL("../../packages/client/", import.meta.url));
 
@@ -25,7 +25,7 @@ export interface BrowserBundle {
 export async function buildBrowserBundle(): Promise<BrowserBundle> {
   const { outputFiles, metafile } = await build({
     absWorkingDir: fileURLToPath(new URL("../../", import.meta.url)),
-    entryPoints: [join(client, "src/index.ts")],
+    entryPoints: ["packages/narses/src/vocabulary.ts"],
     bundle: true,
     minify: true,
     write: false,

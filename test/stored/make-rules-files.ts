@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { connect, createCluster, loadRules, silentLogger, startReplica } from "narses";
 import { applyPlan, planChange, signPlan } from "narses/admin";
-import { buildRules } from "../../packages/rules/src/index.ts";
+import { buildRules } from "../../packages/rules/src/sources.ts";
 import { reservePorts } from "../support/ports.ts";
 
 const source = (version: number): string => `import { defineApplication, defineTable } from "narses";

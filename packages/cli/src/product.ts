@@ -68,7 +68,7 @@ export async function appOf(
 ): Promise<StateMachine | undefined> {
   if (loadApp !== undefined) return (await loadApp())();
   if (app === undefined) return undefined;
-  const { loadAppModule } = await import("@narses/rules");
+  const { loadAppModule } = await import("@narses/rules/sources");
   return (await loadAppModule(app, { guard })).app;
 }
 

@@ -13,7 +13,10 @@ import { withPrivateAliases } from "./private-types.mjs";
 const OWN = "@narses/";
 /** The command kit exports commander, which is bundled. Its declarations are therefore bundled too. */
 const COMMANDER_TYPES = "packages/cli/node_modules/commander/typings/index.d.ts";
-const OPTIONS = { compilerOptions: { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.NodeNext } };
+/** A member that is marked `@internal` serves only our own tests and tools, so users get no type for it. */
+const OPTIONS = {
+  compilerOptions: { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.NodeNext, stripInternal: true },
+};
 
 /** Writes the declarations of all packages under `target`, at the same paths as their sources under `root`. */
 function declare(root, target) {
@@ -73,13 +76,8 @@ export async function writeTypes(root, outdir, entries) {
     const foreign = output.flatMap(({ fileName, imports }) =>
       imports
         .filter((id) => !output.some((chunk) => chunk.fileName === id))
-        // A service handles Node's sockets, so its author has Node's types.
-        .filter((id) => !(fileName === "coordination.d.ts" && id.startsWith("node:")))
         .map((id) => `${fileName} needs the types of ${id}`),
     );
-    for (const { fileName, code } of output)
-      if (code.includes("'./coordination.js'"))
-        foreign.push(`${fileName} needs Node's types through coordination.d.ts`);
     if (foreign.length > 0)
       throw new TypeError(`${foreign.join("; ")}, which users do not have: export only what does not depend on them`);
   } finally {

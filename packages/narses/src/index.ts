@@ -11,8 +11,10 @@ export {
   startReplica,
   tuneProcess,
   whyStopped,
+  type CertificateFiles,
   type CreateClusterOptions,
   type CreatedCluster,
+  type MemberFile,
   type OpenTelemetryOptions,
   type OpenTelemetryTracer,
   type ReplicaOptions,
@@ -36,3 +38,4 @@ export {
   type MirrorOptions,
   type MirrorQueryOptions,
 } from "@narses/mirror";
+export type { RejectionCode, StateMessage, Verdict } from "@narses/core";

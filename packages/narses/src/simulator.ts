@@ -3,6 +3,7 @@ export type { Sketch, SketchHost, SketchMessage } from "@narses/core";
 export {
   simulate,
   type AppOptions,
+  type Counts,
   type FaultKind,
   type Invariant,
   type NextOperation,

@@ -5,7 +5,7 @@ import { describe, expect, test, vi } from "vitest";
 import type { StateMachine } from "@narses/core";
 import * as counter from "../examples/counter.ts";
 import * as broken from "../examples/not-deterministic.ts";
-import { stateMachineOf } from "@narses/rules";
+import { stateMachineOf } from "@narses/rules/sources";
 import { simulate } from "../src/index.ts";
 
 const bin = fileURLToPath(new URL("../bin/narses-sim.js", import.meta.url));

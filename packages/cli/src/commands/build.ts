@@ -11,8 +11,7 @@ interface BuildFlags {
 }
 
 async function build({ output }: CommandContext, [source = "app.ts"]: Args, flags: BuildFlags): Promise<undefined> {
-  const { buildRules } = await import("@narses/rules");
-  const { appPath } = await import("@narses/rules");
+  const { appPath, buildRules } = await import("@narses/rules/sources");
   const built = await buildRules(appPath(source), appPath(flags.out), { replace: flags.replace === true });
   for (const warning of built.warnings) output.note(`warning: ${warning}`);
   const { file, version, hash, packages, isNew } = built;

@@ -21,7 +21,7 @@ interface DevFlags {
 
 async function dev(context: CommandContext, args: Args, flags: DevFlags): Promise<Exit> {
   const name = argument(args, 0);
-  const { appPath } = await import("@narses/rules");
+  const { appPath } = await import("@narses/rules/sources");
   const app = appPath(name);
   const advice = "pass the file that exports your state machine, or create one with: narses new my-app";
   if (!existsSync(app))
@@ -111,7 +111,7 @@ export function registerDev(program: Command, runner: Runner, { name }: Product)
   runner.run(host, async ({ signal }, _args, flags: HostFlags) => {
     process.setSourceMapsEnabled(true);
     const [{ loadAppModule }, { reportFailure }] = await Promise.all([
-      import("@narses/rules"),
+      import("@narses/rules/sources"),
       import("../dev/report-to-parent.ts"),
     ]);
     try {

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import type { HomeFiles } from "@narses/host";
-import { readSources } from "@narses/rules";
+import { readSources } from "@narses/rules/sources";
 import { usage } from "../failure.ts";
 import { readJsonFile } from "@narses/admin";
 import { isInside, pathsOf, type HostDeployment, type JobFile } from "./deployment.ts";

@@ -25,7 +25,8 @@ import {
   type CreatedCluster,
   type RunningReplica,
 } from "@narses/host";
-import { genesisFor, type AppModule } from "@narses/rules";
+import { genesisFor } from "@narses/rules";
+import type { AppModule } from "@narses/rules/sources";
 import { CommandError, EXIT, failureOf, type Exit, type Failure } from "../failure.ts";
 import { freePorts } from "../ports.ts";
 import { jsonSchemaOf, receiptText } from "@narses/gateway";

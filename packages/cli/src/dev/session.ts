@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { readSources, type SourceProblem, type Sources } from "@narses/rules";
+import { readSources, type SourceProblem, type Sources } from "@narses/rules/sources";
 import type { EngineName } from "@narses/core";
 import type { Connection } from "../connection.ts";
 import { CommandError, EXIT, failureOf } from "../failure.ts";

@@ -16,7 +16,7 @@ export {
 } from "./byte-keys.ts";
 export type { GrantTerms } from "./grants.ts";
 export { budgetOf, defineJobQueue, SLOT_WORK_MAX, type JobQueue, type Spend } from "./jobs.ts";
-export { deleteBytes, getBytes, isStoredWhole, lengthOf, putBytes, type StoredBytes } from "./large-values.ts";
+export { deleteBytes, getBytes, lengthOf, putBytes, type StoredBytes } from "./large-values.ts";
 export { leaseTimeAt, pauseLeaseClock } from "./lease-clock.ts";
 export {
   attach,

@@ -11,8 +11,6 @@ const chunkKey = (owner: string, index: number): string => `chunk/${owner}/${ind
 
 export const lengthOf = (stored: StoredBytes): number => (typeof stored === "number" ? stored : stored.length);
 
-export const isStoredWhole = (bytes: Uint8Array): boolean => bytes.length <= CHUNK_BYTES;
-
 /** Stores the chunks of a value if it has more than `wholeMax` bytes. No other value may have the same `owner`. */
 export function putBytes(
   store: AppStore,

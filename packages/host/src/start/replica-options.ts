@@ -76,13 +76,25 @@ export interface ReplicaOptions<Op = unknown, Result = unknown, Question = unkno
   readonly logger?: Logger;
   /** The passphrase of the key file, if the file is encrypted. */
   readonly passphrase?: string;
-  /** Replaces the ordering engine that the cluster file names. */
+  /**
+   * Replaces the ordering engine that the cluster file names.
+   * @internal
+   */
   readonly engine?: EngineFactory;
-  /** Creates a custom transport. The default uses libp2p. */
+  /**
+   * Creates a custom transport. The default uses libp2p.
+   * @internal
+   */
   readonly transport?: (context: TransportContext) => ReplicaTransport;
-  /** Opens a custom vote log. By default the replica keeps its votes in its data directory. */
+  /**
+   * Opens a custom vote log. By default the replica keeps its votes in its data directory.
+   * @internal
+   */
   readonly voteLog?: (options: VoteLogOptions) => Promise<VoteLog>;
-  /** The source of time, for tests. The default is the system's clock. */
+  /**
+   * The source of time, for tests. The default is the system's clock.
+   * @internal
+   */
   readonly clock?: Clock;
   /**
    * Set this if the replica has voted and its data directory is permanently lost. Such a start is otherwise refused.

@@ -5,7 +5,7 @@ import type { EngineStatus } from "@narses/core";
 import { createPinoLogger, loadCluster, startReplica, tuneProcess, type ReplicaOptions } from "@narses/host";
 import { createTransport, DEFAULT_LIMITS } from "@narses/network";
 import { systemScheduler, type Counters } from "@narses/runtime";
-import { loadAppModule } from "@narses/rules";
+import { loadAppModule } from "@narses/rules/sources";
 import { delaying, intercept } from "./intercept.ts";
 import { Tap, TAPPED_LIMITS, type TapOrder, type TapSample } from "./tap.ts";
 

@@ -97,7 +97,7 @@ function generatorOf(operation: unknown): ((client: number, keys: readonly strin
 async function load(context: CommandContext, command: Command, flags: Flags): Promise<Exit> {
   checkOptions(command, flags);
   const [{ loadAppModule }, { withTarget }, { measure }] = await Promise.all([
-    import("@narses/rules"),
+    import("@narses/rules/sources"),
     import("../bench/target.ts"),
     import("../bench/measure.ts"),
   ]);

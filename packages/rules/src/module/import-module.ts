@@ -6,6 +6,7 @@ import { dirname, resolve } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 import type { StateMachine } from "@narses/core";
+import { isStateMachine } from "../exports.ts";
 import { refusal } from "../refusal.ts";
 
 /**
@@ -43,12 +44,6 @@ export async function importModule(path: string): Promise<Readonly<Record<string
   } catch (error) {
     throw refusal(`cannot load ${path}: ${error instanceof Error ? error.message : String(error)}`);
   }
-}
-
-/** Returns whether a value is a state machine. The `apply` method that every function inherits does not count. */
-export function isStateMachine(value: unknown): value is StateMachine {
-  const apply: unknown = (value as Partial<StateMachine> | null | undefined)?.apply;
-  return typeof apply === "function" && apply !== Function.prototype.apply;
 }
 
 /** @throws CommandError APP_INVALID if the module exports no state machine. */

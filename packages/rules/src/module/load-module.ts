@@ -19,10 +19,6 @@ export interface AppModule {
   readonly operation?: unknown;
 }
 
-/** Returns the genesis data of a cluster whose clients have these public keys. */
-export const genesisFor = (genesis: unknown, keys: readonly string[]): unknown =>
-  typeof genesis === "function" ? (genesis as (...keys: readonly string[]) => unknown)(...keys) : genesis;
-
 function builtInModule(name: string): AppModule {
   if (name === "narses:log") return { app: logApp, genesis: null };
   throw refusal(`there is no built-in application ${name}; the only one is narses:log`);

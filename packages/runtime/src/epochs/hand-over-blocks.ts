@@ -13,7 +13,16 @@ import {
   HAND_OVER_REPEAT_MS_MAX,
 } from "../limits.ts";
 import type { BlockRequest } from "../transfer/block-donors.ts";
-import { blocksText, fetchersIn, holdersNeeded, keptBy, notHandedOver, unionOf, type Holdings, type Spread } from "../transfer/holdings.ts";
+import {
+  blocksText,
+  fetchersIn,
+  holdersNeeded,
+  keptBy,
+  notHandedOver,
+  unionOf,
+  type Holdings,
+  type Spread,
+} from "../transfer/holdings.ts";
 import type { BlockOffer } from "./block-offer.ts";
 import { HAND_OVER_CALL, handOverAnswer } from "./hand-over-call.ts";
 import type { HandOver } from "./hand-over.ts";

@@ -2,7 +2,7 @@
  * Loads the module that `--app` names. It exports a state machine as `app` (or as its default export), a function
  * `operation` that generates operations, and optionally `genesis` and `invariant`.
  */
-import { appPath, importModule, stateMachineOf } from "@narses/rules";
+import { appPath, importModule, stateMachineOf } from "@narses/rules/sources";
 import type { Application, Invariant, NextOperation } from "../application.ts";
 import { ToolError } from "./tool-error.ts";
 

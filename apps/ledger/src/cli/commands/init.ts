@@ -202,8 +202,7 @@ export function addInit(command: Command, runner: Runner): void {
     )
     .option(
       "--rules <N>",
-      "version of the ledger's rules; 6 is recommended " +
-        "(default: the oldest that the other options allow)",
+      "version of the ledger's rules; 6 is recommended " + "(default: the oldest that the other options allow)",
       integerOption(4, RULES),
     )
     .addOption(

@@ -10,7 +10,7 @@ import { CommandError, EXIT } from "@narses/cli";
 import type { Sketch } from "@narses/core";
 import { bundleSketch, type SketchBundle } from "../../playground/build.ts";
 import { SketchError } from "@narses/scenarios";
-import { appPath } from "@narses/rules";
+import { appPath } from "@narses/rules/sources";
 import { SHIPPED, SKETCH_NAMES } from "./shipped.ts";
 
 const SHIPPED_FOLDER = new URL("../../../../../apps/docs/examples/sketches/", import.meta.url);
