@@ -10,9 +10,8 @@ import { createCluster, startReplica } from "../src/index.ts";
 
 vi.mock("@narses/storage", async (original) => {
   const real = await original<{ openStateStore: typeof openStateStore }>();
-  return { ...real, openStateStore: vi.fn(real.openStateStore) };
+  return { ...real, openStateStore: vi.fn(real.openStateStore), freeBytesOf: vi.fn() };
 });
-vi.mock("@narses/storage", async (original) => ({ ...(await original<object>()), freeBytesOf: vi.fn() }));
 
 test("the state store learns how much room the disk has beyond the reserve, so that it can clean in time", async () => {
   const [port = 0] = await reservePorts(1);

@@ -5,6 +5,7 @@
 import type { Stream } from "@libp2p/interface";
 import { describe, expect, it } from "vitest";
 import { FrameReader } from "../src/framing/frame-reader.ts";
+import { isHeartbeat } from "../src/framing/heartbeat.ts";
 import { WRITE_BYTES_MAX } from "../src/framing/write-queue.ts";
 import { CLIENT_PROTOCOL, REPLICA_PROTOCOL } from "../src/index.ts";
 import { clusterOf, seedOf } from "./cluster.ts";
@@ -16,7 +17,7 @@ import { reservePorts } from "../../../test/support/ports.ts";
 const net = fixture();
 const KIB = 1 << 10;
 
-/** Reads frames off a raw stream; pings are dropped. */
+/** Reads frames off a raw stream; pings and heartbeats are dropped. */
 class RawReader extends Watch {
   readonly frames: Uint8Array[] = [];
 
@@ -24,7 +25,7 @@ class RawReader extends Watch {
     super();
     const reader = new FrameReader(64 << 20);
     stream.addEventListener("message", ({ data }) => {
-      reader.push(data.subarray(), 0, (frame) => frame.length > 0 && this.frames.push(frame));
+      reader.push(data.subarray(), 0, (frame) => frame.length > 0 && !isHeartbeat(frame) && this.frames.push(frame));
       this.changed();
     });
   }
