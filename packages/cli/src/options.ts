@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { InvalidArgumentError, Option, type Command } from "commander";
 import { CommandError, EXIT } from "./failure.ts";
 
-/** The values of the options that `addClusterOptions` adds. Pass them to `withConnection` or `readCluster`. */
+/** The values of the options that `addClusterOptions` adds. Pass them to `withConnection`. */
 export interface ClientFlags {
   /** The directory that `init` created. It provides the defaults for `cluster` and `key`. */
   readonly dir?: string;

@@ -113,11 +113,11 @@ export interface ConnectOptions {
   readonly order?: "any" | "fifo";
   /** The number of connected replicas that `connect` waits for, from 1 to n. The default is a quorum. */
   readonly replicasNeeded?: number;
-  /** The timeouts that differ from `DEFAULT_TIMEOUTS`. */
+  /** The timeouts that differ from their defaults. */
   readonly timeouts?: Partial<Timeouts>;
   /** The limits that differ from their defaults. */
   readonly limits?: Partial<Limits>;
-  /** The source of time, for tests and simulators. The default is `systemTimers`. */
+  /** The source of time, for tests and simulators. The default is the system's clock. */
   readonly timers?: Timers;
   /** The seed of the retransmission jitter. By default it comes from the public key, so that clients differ. */
   readonly jitterSeed?: number;

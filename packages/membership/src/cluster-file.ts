@@ -254,6 +254,6 @@ export function parseClusterFile(text: string, source = "cluster file"): Cluster
  * `Epochs.clusterId` instead.
  *
  * @example
- * const transport = createClientTransport({ cluster, clusterId: clusterIdOf(cluster) });
+ * console.log(`this is cluster ${clusterIdOf(cluster)}`);
  */
 export const clusterIdOf = (cluster: ClusterConfig): Digest => clusterId(hasher, cluster);

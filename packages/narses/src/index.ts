@@ -7,6 +7,7 @@ export {
   createCluster,
   inspectHome,
   loadCluster,
+  loadMember,
   openTelemetryTracer,
   startReplica,
   tuneProcess,

@@ -83,6 +83,7 @@ export {
 } from "@narses/core";
 export { generateSeed, signingKeyFromSeed, verifyingKey } from "@narses/crypto";
 export {
+  changeTo,
   clusterIdOf,
   connectGateway,
   cursorText,

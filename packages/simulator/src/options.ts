@@ -42,7 +42,7 @@ export interface SimOptions {
   readonly profile?: Profile;
   /**
    * The ordering engine. The default is PBFT. With "raft" and "paxos", f is 0 and only clients may misbehave.
-   * `simulateEngine` does not support this option.
+   * A run of the engine alone does not support this option.
    */
   readonly engine?: EngineName;
   /** The number of replicas, from 1 to 13. */
@@ -73,7 +73,7 @@ export interface SimOptions {
    */
   readonly habits?: readonly Habit[];
   readonly mergeVotes?: boolean;
-  /** Whether to use real Ed25519 signatures. By default one run in a hundred does. `simulateEngine` ignores it. */
+  /** Whether to use real Ed25519 signatures. By default one run in a hundred does. */
   readonly realCrypto?: boolean;
   readonly parameters?: Partial<Parameters>;
   /** The number of final trace lines to keep in the result. The default is 0. */

@@ -8,7 +8,7 @@ const TIMEOUTS = { signMs: 60_000 };
 
 /**
  * Returns a copy of the reconfiguration with the signature of `key` added. It replaces an earlier signature by the same
- * key. The approvers must sign (see `approversOf`), and so must the key of every joining replica. With an asynchronous
+ * key. The approvers must sign, and so must the key of every joining replica. With an asynchronous
  * key it returns a promise, which rejects with SIGNER_FAILED after a minute at the latest.
  *
  * @example

@@ -233,7 +233,7 @@ const parentOf = (parentHash: Digest): ParentBlock | undefined =>
  * Verifies one block offline, and returns its header, hash and signers. It checks the parent hash, the bundle and
  * result roots, the batch digest and the client signatures. With PBFT it also checks the COMMIT votes of a quorum.
  *
- * `parentHash` is the hash of the verified block before this one. For genesis it is `NULL_DIGEST` (64 zeros).
+ * `parentHash` is the hash of the verified block before this one. For genesis it is 64 zeros.
  *
  * @throws NarsesError RECEIPT_INVALID if the block does not verify. `data.check` names the failed check.
  * @throws NarsesError CONFIG_INVALID if the cluster file is invalid.

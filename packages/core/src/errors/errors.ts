@@ -61,10 +61,10 @@ export const ERROR_CODES = [
   "SIGNER_FAILED", // an asynchronous signer failed, hung or gave a wrong signature; nothing was sent
 ] as const;
 
-/** One of `ERROR_CODES`. */
+/** The stable code of a `NarsesError`. */
 export type ErrorCode = (typeof ERROR_CODES)[number];
 
-/** A local failure, with a stable `code` (see `ERROR_CODES`), a readable message and `data`. */
+/** A local failure, with a stable `code`, a readable message and `data`. */
 export class NarsesError extends Error {
   override readonly name = "NarsesError";
   /** The stable code. Branch on it, because the message may change between releases. */

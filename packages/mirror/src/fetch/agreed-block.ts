@@ -123,10 +123,10 @@ async function firstAgreed(
 }
 
 /**
- * Fetches one encoded block with its commit certificate. Unlike `fetchBlock`, it asks all replicas, and it verifies
+ * Fetches one encoded block with its commit certificate. It asks all replicas, and it verifies
  * the results too. `onInvalid` hears of a replica that sent another block. To read many blocks, use `client.blocks`.
  *
- * @throws NarsesError UNAVAILABLE if fewer than f + 1 replicas agree, or the error of `fetchBlock` that f + 1 share.
+ * @throws NarsesError UNAVAILABLE if fewer than f + 1 replicas agree, or the error that f + 1 of them share.
  * @example
  * const { seq, hash, bytes } = await fetchAgreedBlock({ client, epochs: client.epochs }, "latest");
  */
