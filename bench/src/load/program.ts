@@ -30,7 +30,7 @@ export async function prepare(progress: (text: string) => void): Promise<Program
 /** Lets another checkout bundle its own programs. */
 export async function prepareCheckout(cwd: string): Promise<void> {
   const code = `import("./bench/src/load/bundle.ts").then(({ bundle }) => bundle(${JSON.stringify(NAMES)}))`;
-  await promisify(execFile)(process.execPath, ["--eval", code], { cwd });
+  await promisify(execFile)(process.execPath, ["--conditions=@narses/source", "--eval", code], { cwd });
 }
 
 /** Returns the arguments for Node. `name` is a file of this directory, without its extension. */
