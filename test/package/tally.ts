@@ -30,12 +30,12 @@ const product: Product = {
 
 const registerAudit: Register = (program, runner) => {
   const command = addClusterOptions(program.command("audit"), { signs: false, reaches: true }).addOption(
-    new Option("--replica <N>", "the replica to read from").argParser(Number).default(0),
+    new Option("--replica <N>", "the replica to read from").choices(["0", "1", "2", "3"]).default("0"),
   );
-  runner.run(command, ({ output }, _args, flags: ClientFlags & { readonly replica: number }) =>
+  runner.run(command, ({ output }, _args, flags: ClientFlags & { readonly replica: string }) =>
     withConnection(flags, { anonymous: true }, async ({ client, cluster }) => {
       const { seq } = await fetchHead(client, flags.replica);
-      const blocks = fetchBlocks(client, { replica: flags.replica, first: 0, last: seq });
+      const blocks = fetchBlocks(client, { replica: Number(flags.replica), first: 0, last: seq });
       const { operations } = await verifyChain(blocks, cluster, app);
       output.result({ operations }, `${operations} operations verified`);
       return undefined;
