@@ -34,7 +34,7 @@ const registerAudit: Register = (program, runner) => {
   );
   runner.run(command, ({ output }, _args, flags: ClientFlags & { readonly replica: string }) =>
     withConnection(flags, { anonymous: true }, async ({ client, cluster }) => {
-      const { seq } = await fetchHead(client, flags.replica);
+      const { seq } = await fetchHead(client, Number(flags.replica));
       const blocks = fetchBlocks(client, { replica: Number(flags.replica), first: 0, last: seq });
       const { operations } = await verifyChain(blocks, cluster, app);
       output.result({ operations }, `${operations} operations verified`);

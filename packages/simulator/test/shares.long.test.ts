@@ -1,6 +1,7 @@
 /** Light clients keep their share beside heavy ones, and nobody else pays for it. `NARSES_E2E=full` runs five seeds. */
 import { describe, expect, test, vi } from "vitest";
 import { FairShare } from "../../runtime/src/shares/fair-share.ts";
+import { Pace } from "../../runtime/src/shares/pace.ts";
 import { FULL } from "../../../test/support/size.ts";
 import type { Fault } from "../src/costs/faults.ts";
 import { HostileKeys, jobOf } from "../src/costs/hostile-keys.ts";
@@ -25,9 +26,15 @@ async function overSeeds(measure: (seed: number) => Promise<number>): Promise<nu
 const run = (experiment: Experiment) =>
   measureService({ distances: 5, warmUpSeconds: 2, measuredSeconds: experiment.seconds, ...experiment });
 
-/** Measures a cluster whose replicas hold nothing back. */
+/** Measures a cluster whose replicas keep their accounts, but pass every bundle on in the turn in which it arrives. */
 async function runWithoutShares(experiment: Experiment) {
-  using _admit = vi.spyOn(FairShare.prototype, "admit").mockImplementation((input) => input);
+  const release = Reflect.get(FairShare.prototype, "release");
+  using _room = vi.spyOn(Pace.prototype, "hasRoom").mockReturnValue(true);
+  using _all = vi.spyOn(FairShare.prototype, "release").mockImplementation(function (this: FairShare) {
+    const inputs = [...release.call(this)];
+    while (this.needsTicks()) inputs.push(...release.call(this));
+    return inputs;
+  });
   return await run(experiment);
 }
 
