@@ -31,7 +31,8 @@ async function prepare({ hasStaticChecks, needsAllPrograms }: Plan): Promise<voi
   await Promise.all([
     stages.run({ name: "programs", command: ["timeout", "1200", ".ci/programs", PROGRAMS, ...flags] }),
     inTurn([...staticChecks("format", "lint"), BUNDLE]),
-    inTurn(staticChecks("shape", "dead-code")),
+    // Some tests import the compiled packages, which both `shape` and `types` write.
+    inTurn(hasStaticChecks ? staticChecks("shape", "dead-code") : [script("types")]),
   ]);
 }
 

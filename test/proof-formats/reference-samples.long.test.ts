@@ -51,6 +51,13 @@ const SAMPLES: Readonly<Record<string, readonly Stored[]>> = {
     ["first.receipt", "receipt-file", "bank/acme"],
     ["shop-archive", "archive", "shop", /"seq":220/],
   ],
+  "clusters-0.7.tar.xz": [
+    ["plain.receipt", "receipt-file", "plain"],
+    ["bank.receipt", "receipt-file", "bank/acme"],
+    ["bank-archive", "archive", "bank/acme"],
+    ["raft.receipt", "receipt-file", "raft", /"faults":"crash"/],
+    ["paxos.receipt", "receipt-file", "paxos", /"faults":"crash"/],
+  ],
   "split-pages-1.tar.gz": [["large.proof", "state-file", "cluster", /"present":true/]],
   "release-0.2.tar.gz": [["range.receipt", "range", "cluster", /"entries":\[\{/]],
   "recovery-1.tar.gz": [["history", "archive", "."]],
