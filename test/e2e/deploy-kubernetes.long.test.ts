@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { openConnection } from "../../packages/cli/src/connection.ts";
 import { reservePorts } from "../support/ports.ts";
 import { hasPrograms } from "../support/programs.ts";
-import { eventually } from "../support/wait.ts";
+import { eventually, until } from "../support/wait.ts";
 import { volumeOf } from "./kubernetes/container.ts";
 import { ControlPlane } from "./kubernetes/control-plane.ts";
 import { Kubelet } from "./kubernetes/kubelet.ts";
@@ -154,7 +154,14 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
     process.stdout.write(`${JSON.stringify({ ...load, margins, peakMegabytes })}\n`);
 
     // After a cold start of all pods, the gateway still shows every payment.
-    await plane.shell("kubectl delete pods --all");
+    const podIds = async (): Promise<readonly string[]> => {
+      const { items } = await plane.call<{ items: { metadata: { uid: string } }[] }>("GET", "pods");
+      return items.map(({ metadata }) => metadata.uid);
+    };
+    const deleted = await podIds();
+    // kubectl waits by name, and can wait for ever if a new pod has already taken that name.
+    await plane.shell("kubectl delete pods --all --wait=false");
+    await until(async () => !(await podIds()).some((id) => deleted.includes(id)));
     await pods.ready([...FOUR, "bank-gateway-0"], "bank:3");
     const url = `http://${kubelet.get("bank-gateway-0").ip}:${ports[7]}/api/v1/accounts/bob`;
     const answer = await fetch(url, { headers: { authorization: "Bearer 0123456789abcdef0123456789abcdef" } });
