@@ -100,14 +100,15 @@ test("a command names the replica whose answer it has dropped", async () => {
   expect(said).toMatch(/warning: replica 0 /);
 });
 
-test("an offline check says that an ended epoch signed a receipt, and the chain exposes the forgery", async () => {
+test("an offline check refuses a receipt that the founder alone has signed, and the chain exposes the forgery", async () => {
   const document = (await get(`${scene.url}/receipts/2:0`)) as { receipt: string };
   const forged = site.forger.receipt(new Uint8Array(Buffer.from(document.receipt, "base64")), site.client.epochs.first);
   writeFileSync(site.path("true"), JSON.stringify(document));
   writeFileSync(site.path("forged"), JSON.stringify({ ...document, receipt: Buffer.from(forged).toString("base64") }));
   expect(await site.ok("verify receipt @true --dir @old")).not.toHaveProperty("endedEpoch");
-  expect(await site.ok("verify receipt @forged --dir @old")).toHaveProperty("endedEpoch", { epoch: 0, keysToForge: 1 });
-  await site.expectOutput("verify receipt @forged --dir @old", 0, /epoch 0 has ended, and 1 key/);
+  await site.expectOutput("verify receipt @forged --dir @old", 6, /epoch 0 has ended, and 1 of its keys/);
+  const refusal = { code: "RECEIPT_INVALID", data: { check: "retired-keys", epoch: 0, keysToForge: 1 } };
+  await expect(site.client.verify(forged)).rejects.toMatchObject(refusal);
   expect((await site.run("verify chain --receipt @forged --dir @old")).text).toMatch(/different histories/);
 });
 

@@ -125,6 +125,7 @@ const EDITS: Readonly<Record<string, readonly ChosenMutant[]>> = {
   E4: [bounds("block.parent !== start.root")],
   E5: [bounds("block.timestampMs > end.header.timestampMs")],
   E6: [bounds("hash !== last.root")],
+  E7: [bounds("endedEpoch.keysToForge >= needed", "true")],
 
   U1: [context("r.bytes.length > bytesMax")],
   U2: [reader("high + low - high !== low")],

@@ -6,7 +6,7 @@ import { receipt, receiptDocument } from "./build-receipt.ts";
 import { link, recordPath } from "./build-state.ts";
 import { cat, u32, u48, u8, withByte } from "./bytes.ts";
 import { accepted, refused } from "./expectations.ts";
-import { blockAt, BLOCKS, EPOCH_0, FOUNDERS } from "./history.ts";
+import { blockAt, BLOCKS, BLOCKS_BEFORE_GROWTH, EPOCH_0, FOUNDERS, GROWN } from "./history.ts";
 import type { HeaderFields } from "./parts.ts";
 import { SOLO, withLinks } from "./signers.ts";
 
@@ -55,6 +55,17 @@ export function archiveVectors(): readonly Vector[] {
       chainFacts([blockAt(1)]),
     ),
     accepted("archive-confirmed-by-receipt", confirmed(blockAt(1).header), chainFacts(two)),
+    accepted(
+      "archive-that-confirms-a-receipt-of-the-founder",
+      {
+        form: "archive",
+        cluster: GROWN,
+        files: { [nameOf(0)]: segmentBytes(0, 0, BLOCKS_BEFORE_GROWTH) },
+        receiptFile: cat(receiptDocument(receipt(FOUNDERS, { header: blockAt(1).header }).bytes)),
+      },
+      chainFacts(BLOCKS_BEFORE_GROWTH),
+    ),
+    refused("E7-archive-of-the-founder", archive(segment(0, 0, 2), GROWN)),
     refused("A1-no-segment", archive({}), "There is no block to report."),
     refused("A2-no-blocks", archive({ ...segment(0, 0, 2), ...segment(0, 2, 2) })),
     refused("A3-checksum", only(withByte(segmentBytes(0, 0, two), 25, 0))),

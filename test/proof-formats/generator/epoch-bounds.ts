@@ -1,11 +1,11 @@
 /** The vectors in which one of several epochs signs. */
 import type { Input, Vector } from "../vector.ts";
 import { block, chainFacts } from "./build-block.ts";
-import { receipt } from "./build-receipt.ts";
+import { receipt, receiptDocument } from "./build-receipt.ts";
 import { totalProof } from "./build-state.ts";
-import { H, hex } from "./bytes.ts";
+import { cat, H, hex } from "./bytes.ts";
 import { accepted, refused } from "./expectations.ts";
-import { blockAt, BLOCKS, EPOCH_0, EPOCH_1, EPOCH_2 } from "./history.ts";
+import { blockAt, BLOCKS, EPOCH_0, EPOCH_1, EPOCH_2, FOUNDERS, GROWN } from "./history.ts";
 import { timeOf, type HeaderFields } from "./parts.ts";
 import type { Signers } from "./signers.ts";
 
@@ -28,6 +28,7 @@ export function epochVectors(): readonly Vector[] {
     blocks: BLOCKS.slice(0, count).map(({ bytes }) => bytes),
   });
   const parent = blockAt(1).header.hash;
+  const early = receipt(FOUNDERS, { header: { seq: 2 } }).bytes;
   return [
     right("receipt-of-latest-epoch", EPOCH_2, { seq: 7, parent: blockAt(6).header.hash }),
     right("receipt-of-ended-epoch", EPOCH_1, { seq: 5 }, ended),
@@ -56,5 +57,16 @@ export function epochVectors(): readonly Vector[] {
     refused("E5-too-late", receiptOf(EPOCH_1, { seq: 5, time: timeOf(6) + 1 })),
     refused("E5-signed-by-later-epoch", receiptOf(EPOCH_2, { seq: 2, time: timeOf(7) })),
     refused("E6-other-last-block", receiptOf(EPOCH_1, { seq: 6 })),
+    refused("E7-receipt-of-the-founder", { form: "receipt", cluster: GROWN, bytes: early }),
+    refused("E7-receipt-file-of-the-founder", {
+      form: "receipt-file",
+      cluster: GROWN,
+      bytes: cat(receiptDocument(early)),
+    }),
+    refused("E7-state-of-the-founder", {
+      form: "state",
+      cluster: GROWN,
+      bytes: totalProof(FOUNDERS, { header: { seq: 2 } }).bytes,
+    }),
   ];
 }

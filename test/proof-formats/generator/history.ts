@@ -1,7 +1,8 @@
 /** A cluster with three epochs. Epoch 0 ends with block 3, and epoch 1 with block 6. */
+import { canonicalJson } from "@narses/wire";
 import { block, genesis, type Block } from "./build-block.ts";
 import { link, recordPath } from "./build-state.ts";
-import { clusterOf, successorOf, withLinks, type Signers } from "./signers.ts";
+import { clusterOf, configurationOf, replicasOf, successorOf, withLinks, type Signers } from "./signers.ts";
 
 export const FOUNDERS: Signers = clusterOf("history", 1, 0);
 const middle = successorOf(FOUNDERS);
@@ -28,3 +29,10 @@ const text = withLinks(FOUNDERS, ...links);
 export const EPOCH_0: Signers = { ...FOUNDERS, text };
 export const EPOCH_1: Signers = { ...middle, text };
 export const EPOCH_2: Signers = { ...last, text };
+
+/** Another history of the same cluster, in which the one founder hands over to four replicas after block 3. */
+const four = configurationOf({ ...middle.fields, f: 1, replicas: replicasOf(middle.keys, 4) });
+const growth = recordPath(FOUNDERS, 3, { config: canonicalJson(four) });
+const lastOfFounder = block(FOUNDERS, 3, blockAt(2).header.hash, { header: { stateRoot: growth.root } });
+export const GROWN: string = withLinks(FOUNDERS, link(FOUNDERS, growth, { header: lastOfFounder.header }));
+export const BLOCKS_BEFORE_GROWTH: readonly Block[] = [...blocks.slice(0, 3), lastOfFounder];

@@ -726,6 +726,13 @@ def ended_epoch(signing: Epoch, header: Header, keys_to_forge: int) -> Facts:
     return {"endedEpoch": {"epoch": signing.number, "keysToForge": keys_to_forge}}
 
 
+def refuse_retired_keys(cluster: Cluster, facts: Facts) -> Facts:
+    if ended := facts.get("endedEpoch"):
+        is_enough = ended["keysToForge"] >= cluster.epochs[-1].weak_quorum
+        check("E7", is_enough, f"fewer keys of the ended epoch {ended['epoch']} can forge this than a receipt needs now")
+    return facts
+
+
 # ---- Bundles and results ----
 
 KIND_NAMES = {1: "apply", 2: "query", 3: "change"}
@@ -970,7 +977,7 @@ def root_of_path(leaf: bytes, index: int, width: int, path: bytes) -> bytes:
 def verify_receipt(cluster: Cluster, data: bytes) -> Facts:
     """Verify the bytes of a receipt. The caller must compare the proven operation with the one that it expects."""
     receipt = read_receipt(cluster, data)
-    return receipt.facts(receipt.operation_index)
+    return refuse_retired_keys(cluster, receipt.facts(receipt.operation_index))
 
 
 # ---- State proofs ----
@@ -980,6 +987,7 @@ def verify_state(cluster: Cluster, data: bytes) -> Facts:
     """Verify the bytes of a state proof. The caller must compare the proven key with the one that it expects."""
     reader = Reader(data, "state proof")
     attested = read_attested_header(reader, cluster, STATE_TAG)
+    refuse_retired_keys(cluster, attested.facts())
     key = reader.take(reader.u16())
     check("S1", 1 <= len(key) <= 510 and is_utf8(key), "the key is not 1 to 510 bytes of UTF-8")
     path = read_state_path(reader)
@@ -1033,6 +1041,7 @@ def verify_range(cluster: Cluster, data: bytes) -> Facts:
     """Verify the bytes of a range proof. The caller must compare the proven range with the one that it expects."""
     reader = Reader(data, "range proof")
     attested = read_attested_header(reader, cluster, RANGE_TAG)
+    refuse_retired_keys(cluster, attested.facts())
     check("Q1", attested.epoch.parameters["orderedKeys"], "the cluster keeps no index of its keys")
     key_range = read_key_range(reader)
     count = reader.u16()
@@ -1425,7 +1434,7 @@ def verify_archive(trusted: Cluster, directory: Path, receipt_file: bytes | None
     check("A7", first.seq == start, "the first block is not the one that the archive starts with")
     blocks = itertools.chain([first_block], (block for _, block in numbered))
     facts = verify_chain(cluster, blocks, ZERO if start == 0 else first.parent, confirmations)
-    return facts, max((header.seq for header in confirmations), default=None)
+    return refuse_retired_keys(cluster, facts), max((header.seq for header in confirmations), default=None)
 
 
 # ---- Receipt files and state files ----
@@ -1541,6 +1550,7 @@ def verify_receipt_file(cluster: Cluster, data: bytes) -> Facts:
 
 def verify_document(cluster: Cluster, document: Document) -> Facts:
     receipt = read_receipt(cluster, document.receipt)
+    refuse_retired_keys(cluster, receipt.attested.facts())
     if document.payments is not None:
         return {"payments": prove_payments(receipt, document.payments)}
     facts = receipt.facts(receipt.operation_index)

@@ -2,7 +2,7 @@
  * `verify chain` verifies every block from genesis, read from a running replica, a stopped replica's disk or an
  * archive.
  */
-import { placeText, verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
+import { Epochs, placeText, refuseRetiredKeys, verifyUnconfirmedReceipt, type VerifiedReceipt } from "@narses/client";
 import { NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
 import { readArchive } from "@narses/admin";
 import { chainFromCluster } from "../chain/from-cluster.ts";
@@ -151,12 +151,13 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
   const archive = flags.archive === undefined ? undefined : await readArchive(flags.archive, given);
   const cluster = archive?.cluster ?? given;
   const stored = flags.receipt === undefined ? [] : readReceiptFile(flags.receipt, context.output.note);
-  const anchors = stored.map(({ bytes }) => verifyReceiptBytes(bytes, cluster));
+  const anchors = stored.map(({ bytes }) => verifyUnconfirmedReceipt(bytes, cluster));
   const started = performance.now();
   const wanted = { keep: anchors.map(({ seq }) => seq), flags, product };
   const { report, source, executed, confirmed } = await (archive === undefined
     ? verifyFrom(context, cluster, wanted)
     : verifySource(context, archivedChain(archive), cluster, wanted));
+  if (confirmed !== true) refuseRetiredKeys("the chain", report, new Epochs(cluster));
   for (const anchor of anchors) requireReceiptInChain(anchor, report, source);
   const { head } = report;
   const { pruned, certified } = source;
@@ -172,11 +173,12 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
   const whyNot =
     pruned === undefined && originOf(cluster) === undefined ? "pass --app FILE to replay the blocks" : begins;
   const views = report.views.length > 1 ? `, in views ${report.views[0]?.view} to ${report.views.at(-1)?.view}` : "";
+  const complete = confirmed !== false && absent === false && unread === undefined;
+  const verdict = complete
+    ? context.output.style("green", "valid")
+    : context.output.style("yellow", "valid so far, but it may be INCOMPLETE");
   const text = fields([
-    [
-      "chain",
-      `${context.output.style("green", "valid")}, from ${source.name} (${seconds(performance.now() - started)})`,
-    ],
+    ["chain", `${verdict}, from ${source.name} (${seconds(performance.now() - started)})`],
     [
       "blocks",
       `${count(report.blocks)}, ${pruned === undefined ? "genesis" : pruned + 1} to ${head.seq}: parent hashes, ` +
@@ -232,5 +234,5 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
     ...(unread !== undefined && { notCompared: unread }),
   };
   context.output.result({ valid: true, source: source.name, ...numbers, ...caveats }, text);
-  return EXIT.ok;
+  return complete ? EXIT.ok : EXIT.unreachable;
 }

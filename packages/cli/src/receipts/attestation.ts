@@ -7,12 +7,10 @@ type Attested = Pick<VerifiedReceipt, "signers" | "endedEpoch">;
 
 export function attestationText({ signers, endedEpoch }: Attested, { engine }: Pick<ClusterConfig, "engine">): string {
   if (endedEpoch !== undefined) return `replicas ${signers.join(", ")} of epoch ${endedEpoch.epoch}`;
-  if (traitsOf({ engine }).faults === "byzantine")
-    return `replicas ${signers.join(", ")}: at least one of them is correct`;
-  return (
-    `replica ${signers.join(", ")} alone, as in every cluster that runs ${traitsOf({ engine }).title}: ` +
-    "this is proof only if you trust that replica"
-  );
+  if (signers.length > 1) return `replicas ${signers.join(", ")}: at least one of them is correct`;
+  const { faults, title } = traitsOf({ engine });
+  const kind = faults === "byzantine" ? "with f = 0" : `that runs ${title}`;
+  return `replica ${signers.join(", ")} alone, as in every cluster ${kind}: this is proof only if you trust that replica`;
 }
 
 /** Formats the attested time of a block. A header can hold a time that is too late for a `Date`. */

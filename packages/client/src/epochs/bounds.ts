@@ -80,3 +80,21 @@ export interface FromEpoch {
 export function fromEpoch({ cluster, end }: Membership, block: Digest, keysToForge: number): FromEpoch {
   return end === undefined || end.root === block ? {} : { endedEpoch: { epoch: cluster.epoch, keysToForge } };
 }
+
+/**
+ * After a cluster has grown, a few retired keys could otherwise forge what needs more of the current keys.
+ * @throws NarsesError RECEIPT_INVALID with the check "retired-keys".
+ */
+export function refuseRetiredKeys(
+  subject: string,
+  { endedEpoch }: FromEpoch,
+  { current }: { readonly current: Membership },
+): void {
+  const needed = current.quorums.weak;
+  if (endedEpoch === undefined || endedEpoch.keysToForge >= needed) return;
+  const problem =
+    `epoch ${endedEpoch.epoch} has ended, and ${endedEpoch.keysToForge} of its keys could have forged this, while a ` +
+    `current receipt needs ${needed}. Only a chain that reaches a later epoch can confirm its block, as ` +
+    "`verify chain --receipt FILE` does for a receipt";
+  throw invalid(subject, "retired-keys", problem, endedEpoch);
+}

@@ -7,6 +7,7 @@ import { isSignedBy, type Membership } from "../cluster/membership.ts";
 export type FailedCheck =
   | "encoding" // not the bytes of a receipt or block of this cluster and epoch
   | "epoch" // the slot, the time or the block does not fit the epoch whose keys signed
+  | "retired-keys" // fewer keys of an ended epoch could forge the proof than a current receipt needs
   | "contradiction" // two valid proofs disagree
   | "client-key" // the signature suite refuses the client's public key
   | "client-listed" // the cluster admits only listed clients, and this client is not listed

@@ -13,7 +13,7 @@ import {
   type StateReader,
 } from "@narses/core";
 import { APP_INDEX, APP_STATE_PREFIX, indexedKeys } from "@narses/wire";
-import { membershipOf } from "../epochs/epochs.ts";
+import { checkOffline } from "./offline.ts";
 import { describe, invalid } from "./invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
 import { storedValue } from "./state-receipt.ts";
@@ -104,4 +104,4 @@ function entryOf(state: StateReader, key: string): unknown {
  * const { range, entries, seq } = verifyRangeReceipt(receipt, client.epochs.file);
  */
 export const verifyRangeReceipt = (bytes: Uint8Array, cluster: ClusterConfig): VerifiedRange =>
-  checkRangeReceiptBytes(bytes, membershipOf(cluster, bytes));
+  checkOffline(cluster, bytes, (signers) => checkRangeReceiptBytes(bytes, signers));

@@ -16,10 +16,11 @@ import {
 } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
 import { blockHash, decodePayload, decodeResult, resultLeaf, type OperationResult } from "@narses/wire";
-import { fromEpoch, type FromEpoch } from "../epochs/bounds.ts";
+import { fromEpoch, refuseRetiredKeys, type FromEpoch } from "../epochs/bounds.ts";
 import { membershipOf, type Epochs } from "../epochs/epochs.ts";
 import { checkClientSignature, describe, invalid } from "./invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
+import { checkOffline } from "./offline.ts";
 import { checkSigners } from "./signers.ts";
 
 /**
@@ -166,6 +167,10 @@ export const checkReceiptBytes = (bytes: Uint8Array, membership: Membership): Ve
  * const { operation, result, seq } = verifyReceiptBytes(bytes, cluster);
  */
 export const verifyReceiptBytes = (bytes: Uint8Array, cluster: ClusterConfig): VerifiedReceipt =>
+  checkOffline(cluster, bytes, (signers) => checkReceiptBytes(bytes, signers));
+
+/** Also accepts a receipt that a few retired keys could have forged. The caller must find its block in the chain. */
+export const verifyUnconfirmedReceipt = (bytes: Uint8Array, cluster: ClusterConfig): VerifiedReceipt =>
   checkReceiptBytes(bytes, membershipOf(cluster, bytes));
 
 /**
@@ -176,7 +181,7 @@ export const verifyReceiptBytes = (bytes: Uint8Array, cluster: ClusterConfig): V
  * for (const { rid, result } of verifyReceiptBundle(bytes, cluster)) console.log(rid, result.status);
  */
 export function verifyReceiptBundle(bytes: Uint8Array, cluster: ClusterConfig): readonly VerifiedReceipt[] {
-  const proven = checkProof(bytes, membershipOf(cluster, bytes));
+  const proven = checkOffline(cluster, bytes, (signers) => checkProof(bytes, signers));
   return proven.receipt.results.map((_, index) => describeProven(proven, index));
 }
 
@@ -196,7 +201,7 @@ const epochIn = ({ outcomes }: Receipt): Uint8Array => outcomes[0]?.bytes ?? new
  * if (result.status === "ok") console.log(result.value);
  */
 export const verifyReceipt = (receipt: Receipt, cluster: ClusterConfig): VerifiedReceipt =>
-  checkReceipt(receipt, membershipOf(cluster, epochIn(receipt)));
+  checkOffline(cluster, epochIn(receipt), (signers) => checkReceipt(receipt, signers));
 
 /** Verifies a receipt with the keys of its epoch. If that epoch is not known yet, it first calls `fetchLinks`. */
 export async function verifyInEpochs(
@@ -207,7 +212,10 @@ export async function verifyInEpochs(
   const bytes = receipt instanceof Uint8Array ? receipt : epochIn(receipt);
   if (epochs.isAhead(bytes)) await fetchLinks();
   const membership = epochs.in(bytes);
-  return receipt instanceof Uint8Array ? checkReceiptBytes(receipt, membership) : checkReceipt(receipt, membership);
+  const facts =
+    receipt instanceof Uint8Array ? checkReceiptBytes(receipt, membership) : checkReceipt(receipt, membership);
+  refuseRetiredKeys(SUBJECT, facts, epochs);
+  return facts;
 }
 
 export const checkReceipt = (receipt: Receipt, membership: Membership): VerifiedReceipt =>

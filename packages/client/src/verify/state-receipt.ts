@@ -4,7 +4,7 @@
  */
 import type { ClusterConfig } from "@narses/core";
 import { APP_STATE_PREFIX, decodePayload } from "@narses/wire";
-import { membershipOf } from "../epochs/epochs.ts";
+import { checkOffline } from "./offline.ts";
 import { describe, invalid } from "./invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
 import { checkCheckpointSigners, provenValue, type VerifiedBlockState } from "./checkpoint-signers.ts";
@@ -49,4 +49,4 @@ export function checkStateReceiptBytes(bytes: Uint8Array, membership: Membership
  * const { key, present, value, seq } = verifyStateReceipt(receipt, client.epochs.file);
  */
 export const verifyStateReceipt = (bytes: Uint8Array, cluster: ClusterConfig): VerifiedState =>
-  checkStateReceiptBytes(bytes, membershipOf(cluster, bytes));
+  checkOffline(cluster, bytes, (signers) => checkStateReceiptBytes(bytes, signers));

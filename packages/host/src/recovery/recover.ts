@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { mkdtemp, rename, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { Epochs, verifyReceiptBytes } from "@narses/client";
+import { Epochs, verifyUnconfirmedReceipt } from "@narses/client";
 import { assert, NarsesError, originOf, seqNum, traitsOf, type Origin, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
@@ -168,7 +168,7 @@ async function isFirstState(file: string, { first }: Epochs): Promise<boolean> {
  * a block hash covers all earlier blocks.
  */
 function remainsOfReceipts(receipts: readonly Uint8Array[], { file }: Epochs, until: number): readonly Remains[] {
-  const verified = receipts.map((bytes) => verifyReceiptBytes(bytes, file)).sort((a, b) => b.seq - a.seq);
+  const verified = receipts.map((bytes) => verifyUnconfirmedReceipt(bytes, file)).sort((a, b) => b.seq - a.seq);
   return [...new Set([verified[0], verified.find(({ seq }) => seq <= until)])].flatMap((receipt) =>
     receipt === undefined ? [] : [ofReceipt(receipt)],
   );
