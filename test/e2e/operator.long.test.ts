@@ -147,23 +147,19 @@ test(
 
     // A stale read shows a checkpoint, so these operations bring about the first one after the payment.
     for (let i = 0; i < PARAMETERS.checkpointInterval; i++) await open();
-    let shown:
-      | {
-          readonly holdings: readonly { readonly balance: string }[];
-          readonly consistency: string;
-          readonly block: number;
-        }
-      | undefined;
-    await until("a checkpoint with the payment", async () => {
-      rmSync(file("bob.proof"), { force: true });
-      shown = await cluster.json(["account", "show", "bob", "--prove", file("bob.proof"), ...PATIENCE]);
-      return shown?.holdings[0]?.balance === "12.50";
-    });
-    expect(shown?.consistency).toBe("stale");
+    const shown = await cluster.json<{ readonly block: number }>([
+      "account",
+      "show",
+      "bob",
+      "--prove",
+      file("bob.proof"),
+      ...PATIENCE,
+    ]);
+    expect(shown).toMatchObject({ holdings: [{ balance: "12.50" }], consistency: "ordered" });
     const state = await verify("state", "bob.proof");
     expect([state.status, JSON.parse(state.stdout)]).toMatchObject([
       0,
-      { valid: true, present: true, seq: shown?.block },
+      { valid: true, present: true, seq: shown.block },
     ]);
     for (const [kind, name] of [
       ["state", "bob.proof"],

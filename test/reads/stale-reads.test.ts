@@ -73,6 +73,26 @@ describe("client.read", () => {
     expect(await codeOf(client.read("k".repeat(511)))).toBe("UNAVAILABLE");
   });
 
+  it("includes the client's own writes, unless the caller accepts an older state", async () => {
+    const own = new InProcess(tools);
+    await own.startAll();
+    const writer = await connect({ cluster: tools.cluster, key: clientKey("writer"), transport: own.network.client() });
+    try {
+      await writer.submit({ add: 1 });
+      expect(await writer.read("total")).toMatchObject({ value: 1, seq: 4 });
+      await writer.submit({ add: 2 });
+      expect(await writer.read("total", { maxStalenessMs: Infinity })).toMatchObject({ value: 1, seq: 4 });
+      expect(await writer.read("total")).toMatchObject({ value: 3, seq: 8 });
+      await writer.submitMany([{ add: 3 }, { add: 4 }]);
+      expect(await writer.read("total")).toMatchObject({ value: 10, seq: 12 });
+      // The empty operations of a checkpoint are no writes, so a further read orders nothing.
+      expect(await writer.read("total")).toMatchObject({ seq: 12 });
+    } finally {
+      await writer.close();
+      await own.stop();
+    }
+  });
+
   it("is also served by a restarted replica, whose log holds the stable checkpoint", async () => {
     const stores = await cluster.crash(2, "kill");
     await until("replica 2 is gone", () => client.status().missing.includes(2 as never));

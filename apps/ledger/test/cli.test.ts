@@ -293,21 +293,18 @@ describe("the cluster", () => {
 
   it("fails a replay at the first block whose rules or state root differ", expectOtherRulesToShow);
 
-  it("proves the latest payment if the read is ordered, and otherwise the last checkpoint", async () => {
+  it("proves the latest payment, unless the user asks for a stale read", async () => {
     const proven = async (id: string, file: string, ...flags: string[]): Promise<Record<string, unknown>> => {
       await ledger("account", "show", id, "--prove", path(file), ...flags);
       return (await ledger("verify", "state", path(file))).json();
     };
     await ledger("account", "create", "carol");
     // A new checkpoint now keeps the payment below from ending an interval by chance.
-    expect(await proven("nobody", "nobody.proof", "--consistency", "ordered")).toMatchObject({ present: false });
+    expect(await proven("nobody", "nobody.proof")).toMatchObject({ present: false });
     expect((await ledger("transfer", "alice", "carol", "1.00", "EUR")).exit).toBe(0);
 
-    expect(await proven("carol", "stale.proof")).not.toHaveProperty("value.balances.EUR");
-    expect(await proven("carol", "latest.proof", "--consistency", "ordered")).toHaveProperty(
-      "value.balances.EUR",
-      "100",
-    );
+    expect(await proven("carol", "stale.proof", "--consistency", "stale")).not.toHaveProperty("value.balances.EUR");
+    expect(await proven("carol", "latest.proof")).toHaveProperty("value.balances.EUR", "100");
   });
 
   it("stops cleanly, and its chain verifies from the disk alone", async () => {

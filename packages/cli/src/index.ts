@@ -103,3 +103,4 @@ export { Command, InvalidArgumentError, Option } from "./commander.ts";
 
 export { settingsOf } from "./parameter-settings.ts";
 export { inShell, parseJson } from "./json-argument.ts";
+export { newRetryKey, withRetryKey } from "./retry-key.ts";

@@ -57,9 +57,10 @@ export interface Client {
   query(question: unknown, options: QueryOptions): Promise<Answered>;
   /**
    * Reads one key of the application's state from a recent checkpoint. One replica answers with a proof, which the
-   * client verifies and which anyone can verify again offline. The value can be stale, because the replica chooses
-   * the checkpoint. Set `maxStalenessMs` to limit its age. If the cluster has no checkpoint yet, or none that reaches
-   * `atLeastSeq`, the client makes one by ordering empty operations, which takes a few seconds.
+   * client verifies and which anyone can verify again offline. The state includes this client's own writes, but it
+   * may lack the latest writes of others. `maxStalenessMs` or `atLeastSeq` replaces that rule with your own. If no
+   * checkpoint reaches the block that is needed, the client makes one by ordering empty operations, which takes a few
+   * seconds.
    *
    * The argument is a key of the state machine's store, not a question for its `query` function.
    *

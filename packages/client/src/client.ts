@@ -31,7 +31,7 @@ import type { Membership } from "./cluster/membership.ts";
 import { Opening, type OpeningOptions } from "./sessions/opening.ts";
 import type { ResolvedOptions } from "./options.ts";
 import type { Submitted } from "./submit/unit.ts";
-import { encodeApply, FirstResults } from "./submit/idempotency.ts";
+import { encodeApply, FirstResults, requireLastingKey } from "./submit/idempotency.ts";
 import { checkHistory, checkPosition, historyOf } from "./events/position.ts";
 import { bundleBytesFor } from "./support/signing.ts";
 import { misfit } from "./submit/unsendable.ts";
@@ -179,9 +179,12 @@ export class ConnectedClient implements AppClient {
   }
 
   async submit(operation: unknown, options: SubmitOptions = {}): Promise<Submitted> {
+    requireLastingKey(this.#options, options);
     const wrong = this.#checkSchema("apply", operation);
     if (wrong !== undefined) throw await wrong;
-    return this.#submitOne(encodeApply(this.epochs, operation, options.idempotencyKey), options);
+    const submitted = await this.#submitOne(encodeApply(this.epochs, operation, options.idempotencyKey), options);
+    this.#reads.onWritten(submitted.seq);
+    return submitted;
   }
 
   query(question: unknown, options?: QueryOptions & { readonly consistency?: "ordered" }): Promise<OrderedAnswer>;
@@ -199,6 +202,7 @@ export class ConnectedClient implements AppClient {
     operations: readonly unknown[],
     options: SubmitOptions = {},
   ): Promise<readonly PromiseSettledResult<Submitted>[]> {
+    requireLastingKey(this.#options, options);
     for (const operation of operations) {
       const wrong = this.#checkSchema("apply", operation);
       if (wrong !== undefined) throw await wrong;
@@ -217,6 +221,7 @@ export class ConnectedClient implements AppClient {
       const open = answers.find((answer) => answer.status === "rejected" && !isFinal(answer.reason));
       answers.push(...(open === undefined ? await this.#send(unit, options) : unit.map(() => open)));
     }
+    for (const answer of answers) if (answer.status === "fulfilled") this.#reads.onWritten(answer.value.seq);
     return answers;
   }
 

@@ -30,6 +30,7 @@ export {
   verifyReceipt,
   verifyReceiptBundle,
   verifyReceiptBytes,
+  verifyUnconfirmedReceipt,
   type VerifiedReceipt,
 } from "./verify/receipt.ts";
 export {
@@ -89,6 +90,7 @@ export {
   type OperationPlace,
   type Withdrawal,
 } from "@narses/membership";
+export { refuseRetiredKeys } from "./epochs/bounds.ts";
 export { Epochs } from "./epochs/epochs.ts";
 export { followByAsking, type AskingOptions } from "./epochs/fetch-links.ts";
 export { EPOCHS_CALL, linksOf, pollEpochs, type EpochPoll } from "./epochs/poll-epochs.ts";
@@ -112,6 +114,7 @@ export {
   type LiveUpdate,
 } from "./live/live-api.ts";
 export { requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
+export { readCurrent } from "./reads/current-state.ts";
 export { ARCHIVED_CALL, archiveSigningInput } from "./verify/archive-report.ts";
 export {
   acceptBlock,

@@ -15,6 +15,7 @@ import {
   type Quorums,
   type SigningKey,
 } from "@narses/core";
+import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import type { AsyncSigningKey } from "./support/signing.ts";
 import { TIMER_MS_MAX, systemTimers, type Timers } from "./support/timers.ts";
 
@@ -89,8 +90,11 @@ export interface ConnectOptions {
   readonly cluster: ClusterConfig;
   /** Links to later epochs that the caller already knows, in order. The client discovers any others itself. */
   readonly links?: readonly Uint8Array[];
-  /** The key that signs this client's operations and determines its id. */
-  readonly key: SigningKey | AsyncSigningKey;
+  /**
+   * The key that signs this client's operations and determines its id. Without one, the client generates a key that
+   * ends with it, and refuses idempotency keys.
+   */
+  readonly key?: SigningKey | AsyncSigningKey;
   /**
    * The client only makes control calls, so its key need not be allowed to submit. If the cluster restricts reading,
    * `connect` still succeeds, and each call fails unless the key may read.
@@ -140,6 +144,8 @@ export interface ConnectOptions {
 export interface ResolvedOptions {
   readonly cluster: ClusterConfig;
   readonly key: SigningKey | AsyncSigningKey;
+  /** The client has generated its key, so no later process can sign with it. */
+  readonly isKeyGenerated: boolean;
   readonly transport: ClientTransport;
   readonly callsOnly: boolean;
   readonly session: number | undefined;
@@ -167,11 +173,11 @@ const shown = (value: unknown): string => (typeof value === "string" ? JSON.stri
 export function checkConnectOptions(options: ConnectOptions): void {
   const refuse = (what: string, value: unknown): TypeError => new TypeError(`connect: ${what}, got ${shown(value)}`);
   if (typeof options !== "object" || options === null)
-    throw refuse("pass an object with `cluster`, `key` and `transport`", options);
+    throw refuse("pass an object with `cluster` and `transport`", options);
   const { cluster, key, transport, tracer } = options as Partial<ConnectOptions>;
   if (!Array.isArray(cluster?.replicas))
     throw refuse("`cluster` must be a cluster configuration, such as parseClusterFile returns", cluster);
-  if (!(key?.publicKey instanceof Uint8Array))
+  if (key !== undefined && !(key?.publicKey instanceof Uint8Array))
     throw refuse(
       "`key` must be a signing key, such as signingKeyFromSeed returns, whose `publicKey` is a Uint8Array",
       key,
@@ -260,7 +266,7 @@ function checkKey(cluster: ClusterConfig, key: SigningKey | AsyncSigningKey): vo
  * @throws NarsesError CONFIG_INVALID if the cluster does not admit the key.
  */
 export function resolveOptions(options: ConnectOptions, quorums: Quorums): ResolvedOptions {
-  const { cluster, key, transport, tracer } = options;
+  const { cluster, key = signingKeyFromSeed(generateSeed()), transport, tracer } = options;
   const logger = unawaitedLogger(options.logger ?? silent);
   if (options.callsOnly !== true) checkKey(cluster, key);
   const { messageBytesMax } = key as AsyncSigningKey;
@@ -269,6 +275,7 @@ export function resolveOptions(options: ConnectOptions, quorums: Quorums): Resol
   return {
     cluster,
     key,
+    isKeyGenerated: options.key === undefined,
     transport,
     callsOnly: options.callsOnly === true,
     session: checkSession(options.session),

@@ -1,7 +1,6 @@
-/** The `connect` of `narses/client`. It adds the defaults that need no Node module: a new key and a libp2p transport. */
+/** The `connect` of `narses/client`. It adds the default that needs no Node module: a libp2p transport. */
 import { connect as connectWith, Epochs, type AppClient, type ConnectOptions as ClientOptions } from "@narses/client";
 import type { Application, AppTypes, ClientTransport, ClusterConfig, Logger } from "@narses/core";
-import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
 
 /** Creates a transport to the replicas of the latest known epoch. Those of the first epoch may all be gone. */
@@ -32,12 +31,11 @@ export async function connect<
   Answer = unknown,
   Types extends AppTypes = AppTypes,
 >(
-  options: Omit<ClientOptions, "key" | "transport"> &
-    Partial<Pick<ClientOptions, "key" | "transport">> & {
+  options: Omit<ClientOptions, "transport"> &
+    Partial<Pick<ClientOptions, "transport">> & {
       readonly app?: Application<Op, Result, Question, Answer, Types>;
     },
 ): Promise<AppClient<Op, Result, Question, Answer, Types>> {
-  const key = options.key ?? signingKeyFromSeed(generateSeed());
   const transport = options.transport ?? transportTo(options.cluster, options.logger);
-  return connectWith<Op, Result, Question, Answer, Types>({ ...options, key, transport });
+  return connectWith<Op, Result, Question, Answer, Types>({ ...options, transport });
 }

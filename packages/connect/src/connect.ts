@@ -28,8 +28,9 @@ function keyIn(path: string, passphrase: string | undefined): SigningKey {
  * Connects to a cluster and returns a client. It resolves when a quorum of replicas (or `replicasNeeded`) is connected
  * and the client has chosen a session.
  *
- * Without a `key`, the client generates a new one, which a cluster with listed clients does not admit. Without a
- * `transport`, the client dials the addresses in the cluster file. Pass `app` to get typed operations and results.
+ * Without a `key`, the client generates a new one. A cluster with listed clients does not admit such a key, and
+ * `submit` refuses an `idempotencyKey` with it. Without a `transport`, the client dials the addresses in the cluster
+ * file. Pass `app` to get typed operations and results.
  *
  * @throws NarsesError CONFIG_INVALID or KEY_INVALID if the cluster file is invalid or does not admit the key.
  * @throws NarsesError NOT_CONNECTED if too few replicas are reachable. The error names the missing replicas.

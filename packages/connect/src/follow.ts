@@ -24,6 +24,7 @@ export interface FollowOptions<
  *
  * @throws the errors of `connect`, and NarsesError TIMEOUT if the mirror makes no progress for `startMs`.
  * @throws NarsesError APP_VERSION if `app` has other rules than the cluster.
+ * @throws NarsesError BLOCKS_PRUNED or UNAVAILABLE if `onBlock` would miss blocks, and there is no `onReset`.
  * @throws NarsesError DATA_CORRUPT, DATA_DIR_FOREIGN or DATA_DIR_LOCKED if `dir` cannot be used.
  * @example
  * await using mirror = await follow({ cluster: "cluster.json", app: counter, dir: "mirror" });

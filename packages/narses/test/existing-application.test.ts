@@ -78,8 +78,17 @@ describe("an idempotency key", () => {
     ]);
     expect(await two.verify(third.receipt)).toMatchObject({ operation: { a: 1, b: 2 }, result: { value: result } });
     await expect(two.submit({ a: 2 }, options)).rejects.toMatchObject({ code: "IDEMPOTENCY_CONFLICT", data: { seq } });
-    await using stranger = await connect({ cluster: files.cluster });
+    await using stranger = await connect({ cluster: files.cluster, key: await webCryptoKey() });
     expect((await stranger.submit({ a: 2 }, options)).result).toBe(result + 1);
+  });
+
+  test("is refused by a client that has generated its signing key, and nothing executes", async () => {
+    await using client = await connect({ cluster: files.cluster });
+    const { result } = await client.submit(1);
+    const refusal = { code: "CONFIG_INVALID", data: { field: "key" } };
+    await expect(client.submit(1, { idempotencyKey: "order-18" })).rejects.toMatchObject(refusal);
+    await expect(client.submitMany([1, 2], { idempotencyKey: "order-18" })).rejects.toMatchObject(refusal);
+    expect((await client.submit(1)).result).toBe(Number(result) + 1);
   });
 
   test("lets a list that was cut short go on, and repeats its refusals", async () => {

@@ -7,7 +7,7 @@ import { app } from "./new/app.ts";
 export const given = {
   app,
   cluster: await narses.loadCluster("cluster.json"),
-  client: await narses.connect({ cluster: "cluster.json", app }),
+  client: await narses.connect({ cluster: "cluster.json", key: "cluster/admin.key", app }),
   mirror: await narses.follow({ cluster: "cluster.json", app }),
 };
 Object.assign(globalThis, given);

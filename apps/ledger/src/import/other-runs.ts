@@ -112,7 +112,7 @@ async function runOfMark(
   // Blocks store this message, so its wording cannot change.
   const recent = /as run row:([^ ]+), which was imported/.exec(objection?.message ?? "")?.[1];
   if (recent !== undefined || !readsState) return recent;
-  const { value } = await client.read(runContentKey(mark.account, mark.content), { signal });
+  const { value } = await client.read(runContentKey(mark.account, mark.content), { maxStalenessMs: Infinity, signal });
   return (value as { readonly run: string } | undefined)?.run.slice(MARK_PREFIX.length);
 }
 

@@ -1,14 +1,17 @@
 /** The `submit`, `query` and `read` commands, which work with any application. */
 import { Option, type Command } from "commander";
-import { withConnection } from "../connection.ts";
+import type { AppClient, Submitted } from "@narses/client";
+import { withConnection, type Connection } from "../connection.ts";
 import { inShell, parseJson } from "../json-argument.ts";
 import { addClusterOptions, clusterPath, examples, type ClientFlags } from "../options.ts";
 import { toJson } from "../output.ts";
 import { addAppOption, appOf, type AppFlags, type Product } from "../product.ts";
+import { newRetryKey, retryKeyOption, withRetryKey } from "../retry-key.ts";
 import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
 interface SubmitFlags extends ClientFlags, AppFlags {
   readonly receipt?: string;
+  readonly idempotencyKey?: string;
 }
 
 interface QueryFlags extends ClientFlags, AppFlags {
@@ -22,12 +25,22 @@ interface QueryFlags extends ClientFlags, AppFlags {
 const namedApp = async (product: Product, flags: AppFlags): ReturnType<typeof appOf> =>
   flags.app === undefined ? undefined : appOf(product, flags);
 
-async function submit(
+function submitOnce(
   { signal, output }: CommandContext,
-  args: Args,
-  flags: SubmitFlags,
-  product: Product,
-): Promise<undefined> {
+  { client, epochs }: Connection,
+  operation: unknown,
+  chosen: string | undefined,
+): Promise<Submitted> {
+  const remembersKeys = (epochs.current.cluster.parameters.idempotencyMs ?? 0) > 0;
+  if (chosen === undefined && !remembersKeys) return client.submit(operation, { signal });
+  const idempotencyKey = chosen ?? newRetryKey();
+  return withRetryKey(output, { idempotencyKey, isChosen: chosen !== undefined }, () =>
+    client.submit(operation, { signal, idempotencyKey }),
+  );
+}
+
+async function submit(context: CommandContext, args: Args, flags: SubmitFlags, product: Product): Promise<undefined> {
+  const { signal, output } = context;
   const operation = parseJson(argument(args, 0), "OPERATION", inShell);
   const [{ requireNewFile }, { keepReceipt }] = await Promise.all([
     import("../receipts/new-file.ts"),
@@ -38,9 +51,9 @@ async function submit(
   await withConnection(
     flags,
     { signal, note: output.note, app: await namedApp(product, flags) },
-    async ({ client, cluster }) => {
-      const { result, seq, block, receipt } = await client.submit(operation, { signal });
-      const lost = file === undefined ? undefined : keepReceipt(file, receipt, cluster);
+    async (connection) => {
+      const { result, seq, block, receipt } = await submitOnce(context, connection, operation, flags.idempotencyKey);
+      const lost = file === undefined ? undefined : keepReceipt(file, receipt, connection.cluster);
       const isKept = file !== undefined && lost === undefined;
       const kept = !isKept
         ? ""
@@ -85,14 +98,17 @@ async function read(
   product: Product,
 ): Promise<undefined> {
   const key = argument(args, 0);
-  const [{ requireNewFile }, { saveStateReceipt }] = await Promise.all([
+  const [{ readCurrent }, { requireNewFile }, { saveStateReceipt }] = await Promise.all([
+    import("@narses/client"),
     import("../receipts/new-file.ts"),
     import("../receipts/state-file.ts"),
   ]);
   const file = flags.prove;
   if (file !== undefined) requireNewFile(file);
   await withConnection(flags, { signal, note: output.note }, async ({ client, cluster }) => {
-    const proof = await client.read(key, { signal });
+    const proof = await readCurrent(client as AppClient, signal, (atLeastSeq) =>
+      client.read(key, { atLeastSeq, signal }),
+    );
     if (file !== undefined) saveStateReceipt(file, proof, cluster);
     const { present, value, seq, timestampMs, signers } = proof;
     const kept =
@@ -124,7 +140,12 @@ export function registerOperations(program: Command, runner: Runner, product: Pr
   const submitCommand = program
     .command("submit <OPERATION>")
     .description("submit an operation, as JSON; prints what the state machine returned")
-    .option("--receipt <FILE>", "save the receipt; it verifies offline with `verify receipt`");
+    .option("--receipt <FILE>", "save the receipt; it verifies offline with `verify receipt`")
+    .option(
+      "--idempotency-key <KEY>",
+      "makes retries safe: a repeat with the same key gets the first result (default: a random key)",
+      retryKeyOption,
+    );
   runner.run(
     examples(addClusterOptions(submitCommand, { signs: true }), [
       `${name} submit '{"type": "add", "amount": 5}'`,
@@ -151,7 +172,7 @@ export function registerOperations(program: Command, runner: Runner, product: Pr
   addAppOption(queryCommand, product, false);
   const readCommand = program
     .command("read <KEY>")
-    .description("read one key of the replicated state as of the last checkpoint, with a proof")
+    .description("read the current value of one key of the replicated state, with a proof")
     .option("--prove <FILE>", "save the proof; it verifies offline with `verify state`");
   runner.run(
     examples(addClusterOptions(readCommand, { signs: true }), [`${name} read total --prove total.proof`]),

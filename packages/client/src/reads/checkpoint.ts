@@ -9,7 +9,7 @@ import type { ClusterChange } from "@narses/membership";
 import { systemTimers, type Timers } from "../support/timers.ts";
 
 /** Every release rejects this text as an invalid reconfiguration, without calling the state machine. */
-const EMPTY_OPERATION: ClusterChange = { config: "checkpoint", signatures: [] };
+export const EMPTY_OPERATION: ClusterChange = { config: "checkpoint", signatures: [] };
 const POLL_MS = 100;
 /** Once f + 1 replicas have answered, a round waits this long for the others. */
 const STRAGGLERS_MS = 1_000;
@@ -35,6 +35,8 @@ export interface CheckpointOutcome {
   readonly seq: number;
   /** The replicas that claim to hold such a checkpoint. It is empty if none was made. */
   readonly replicas: readonly number[];
+  /** The number of replicas that reported their progress when the block was chosen. */
+  readonly reporters: number;
   /** Why the empty operations could not be ordered, if they could not. */
   readonly problem?: string;
 }
@@ -96,7 +98,8 @@ export async function requestCheckpoint(request: CheckpointRequest): Promise<Che
   // Up to f replicas may claim anything, so a correct replica has executed this block.
   const head = (reports[f] ?? reports.at(-1))?.head;
   const seq = request.seq ?? head ?? 0;
-  if (head === undefined || seq > (reports[0]?.head ?? 0)) return { seq, replicas: [] };
+  const reporters = reports.length;
+  if (head === undefined || seq > (reports[0]?.head ?? 0)) return { seq, reporters, replicas: [] };
   const target = Math.ceil(Math.max(1, seq) / checkpointInterval) * checkpointInterval;
   const holders = (): readonly number[] =>
     reports.filter(({ stable }) => stable >= Math.max(1, seq)).map(({ replica }) => replica);
@@ -105,10 +108,10 @@ export async function requestCheckpoint(request: CheckpointRequest): Promise<Che
       ? holders().length >= Math.min(weak, reports.length)
       : holders().includes(request.replica);
   const problem = isHeld() || head >= target ? undefined : await fillUpTo(request, target);
-  if (problem !== undefined) return { seq, replicas: [], problem };
+  if (problem !== undefined) return { seq, reporters, replicas: [], problem };
   for (const untilMs = timers.now() + timeoutMs; !isHeld() && reports.length > 0 && timers.now() < untilMs;) {
     await new Promise<void>((resolve) => void timers.set(POLL_MS, resolve));
     reports = await reportsOf(request);
   }
-  return { seq, replicas: holders() };
+  return { seq, reporters, replicas: holders() };
 }

@@ -41,13 +41,27 @@ export class Reads {
   #rotation = 0;
   /** The replica that answered as leader when the presumed leader did not. */
   #leader: ReplicaId | undefined;
+  /** The last block in which an operation of this client has executed. */
+  #writtenSeq = 0;
 
   constructor(options: ReadsOptions) {
     this.#options = options;
   }
 
-  async read(key: string, options: ReadOptions): Promise<StaleAnswer> {
+  /** Call this before the caller learns that its operation has executed in this block. */
+  onWritten(seq: number): void {
+    this.#writtenSeq = Math.max(this.#writtenSeq, seq);
+  }
+
+  /** A read includes the client's own writes, unless the caller has chosen how old the state may be. */
+  #withOwnWrites(options: ReadOptions): ReadOptions {
+    const hasChosen = (options.atLeastSeq ?? options.maxStalenessMs) !== undefined;
+    return hasChosen ? options : { ...options, atLeastSeq: this.#writtenSeq };
+  }
+
+  async read(key: string, given: ReadOptions): Promise<StaleAnswer> {
     this.#throwIfClosed();
+    const options = this.#withOwnWrites(given);
     return this.#withCheckpoint(options, () =>
       staleRead({
         what: JSON.stringify(key),
@@ -57,8 +71,9 @@ export class Reads {
     );
   }
 
-  async readRange(asked: KeyRange, options: ReadOptions): Promise<StaleRange> {
+  async readRange(asked: KeyRange, given: ReadOptions): Promise<StaleRange> {
     this.#throwIfClosed();
+    const options = this.#withOwnWrites(given);
     keyBounds(asked);
     const range = withoutAfter(asked);
     return notCutShort(

@@ -9,9 +9,9 @@ import type { Timers } from "../support/timers.ts";
 import type { Accepted } from "../verify/verifier.ts";
 import type { VerifiedBlockState } from "../verify/checkpoint-signers.ts";
 
-/** The options of `read` and `readRange`. */
+/** The options of `read` and `readRange`. Without a limit of its own, a read includes the client's own writes. */
 export interface ReadOptions {
-  /** The maximum age of the proven block by this machine's clock, in milliseconds. By default any age is accepted. */
+  /** The maximum age of the proven block by this machine's clock, in milliseconds. `Infinity` accepts any age. */
   readonly maxStalenessMs?: number;
   /** Accepts only the state after this slot or a later one. */
   readonly atLeastSeq?: number;

@@ -14,11 +14,13 @@ import {
 import { hasher } from "@narses/crypto";
 import { blockHash } from "@narses/wire";
 import type { Epochs } from "../epochs/epochs.ts";
+import type { ResolvedOptions } from "../options.ts";
 import { untilAborted } from "../support/abort.ts";
 import type { Timers } from "../support/timers.ts";
 import { encodeOperation } from "./bundle-size.ts";
 import { refusalOfBundle } from "./reply.ts";
 import { settleWithResult } from "./result.ts";
+import type { SubmitOptions } from "./submit-options.ts";
 import type { Submitted } from "./unit.ts";
 import { deadline } from "../support/deadline.ts";
 
@@ -35,6 +37,21 @@ export function withSortedFields(value: unknown): unknown {
 
 const hashOf = (value: unknown): Uint8Array =>
   hasher.sha256(encodeOperation("apply", value).payload).subarray(0, IDEMPOTENCY_HASH_BYTES);
+
+/**
+ * The cluster remembers idempotency keys for each signing key, so a retry with a newly generated one would execute again.
+ * @throws NarsesError CONFIG_INVALID
+ */
+export function requireLastingKey(
+  { isKeyGenerated }: Pick<ResolvedOptions, "isKeyGenerated">,
+  { idempotencyKey }: SubmitOptions,
+): void {
+  if (idempotencyKey === undefined || !isKeyGenerated) return;
+  const message =
+    "an idempotencyKey needs a signing key that outlasts this process, or a retry after a restart would execute " +
+    'again. Nothing was sent. Pass `key` to connect, as in connect({ cluster, key: "admin.key" })';
+  throw new NarsesError("CONFIG_INVALID", message, { field: "key" });
+}
 
 /** Encodes an operation. With a key, each `index` in a list of operations counts as a key of its own. */
 export function encodeApply(epochs: Epochs, value: unknown, key: string | undefined, index = 0): Operation {

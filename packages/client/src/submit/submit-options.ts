@@ -11,7 +11,8 @@ export interface SubmitOptions {
   /**
    * A name for this operation, of 1 to 255 characters. The cluster executes it once for all processes that share the
    * signing key, and remembers the name for `parameters.idempotencyMs`. A repeat gets the first result or refusal.
-   * Another operation under this name fails with IDEMPOTENCY_CONFLICT. Only `submit` and `submitMany` use it.
+   * Another operation under this name fails with IDEMPOTENCY_CONFLICT. Only `submit` and `submitMany` use it, and
+   * they refuse it unless `connect` got a `key`.
    */
   readonly idempotencyKey?: string | undefined;
 }

@@ -213,7 +213,7 @@ export class RealClients {
   }
 
   private async readProven(client: AppClient): Promise<void> {
-    const { value, seq, receipt } = await client.read("count");
+    const { value, seq, receipt } = await client.read("count", { maxStalenessMs: Infinity });
     this.history.judgeProven(value, seq);
     this.keep((file) => verifyStateReceipt(receipt, file), client);
   }
@@ -227,6 +227,8 @@ export class RealClients {
     try {
       verify(file);
     } catch (error) {
+      // This check comes last. After a cluster has grown, it refuses the genuine proofs of the smaller one.
+      if (error instanceof NarsesError && error.data["check"] === "retired-keys") return;
       throw new Violation("safety", "real-client", `an accepted proof does not verify: ${String(error)}`, {
         cause: error,
       });

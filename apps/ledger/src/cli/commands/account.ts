@@ -153,7 +153,7 @@ async function show(
   flags: ShowFlags,
 ): Promise<undefined> {
   const id = argument(args, 0);
-  const { prove, consistency = prove === undefined ? "ordered" : "stale" } = flags;
+  const { prove, consistency = "ordered" } = flags;
   if (prove !== undefined && consistency === "fast")
     throw usage("a fast read has no proof; pass --consistency ordered, or omit --consistency", "prove");
   if (prove !== undefined) requireNewFile(prove);
@@ -324,13 +324,12 @@ export function addAccount(account: Command, runner: Runner): void {
         "ordered and fast reads are linearizable; a stale read returns the state at a checkpoint, with a proof",
       ).choices(["ordered", "fast", "stale"]),
     )
-    .option("--prove <FILE>", "save a proof in a new file; with --consistency ordered, it includes the latest payment");
+    .option("--prove <FILE>", "save a proof in a new file; it includes the latest payment unless the read is stale");
   runner.run(
     examples(addClusterOptions(showCommand, { signs: true }), [
       "narses-ledger account show alice",
       "narses-ledger account show alice --consistency fast",
       "narses-ledger account show alice --prove alice.proof",
-      "narses-ledger account show alice --consistency ordered --prove latest.proof",
     ]),
     show,
   );

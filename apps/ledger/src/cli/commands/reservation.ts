@@ -1,14 +1,15 @@
 /** `reservation create | post | void | show | list` manages two-phase transfers. */
-import { randomBytes } from "node:crypto";
 import {
   addClusterOptions,
   argument,
   examples,
   fields,
   integerOption,
+  newRetryKey,
   plural,
   table,
   usage,
+  withRetryKey,
   type ClientFlags,
   type Command,
   type CommandContext,
@@ -17,7 +18,6 @@ import {
 import { RESERVATION_SECONDS_MAX } from "../../state-machine/limits.ts";
 import type { ReservationAnswer } from "../../state-machine/questions.ts";
 import { withLedger } from "../connection.ts";
-import { explainTimeout } from "../in-doubt.ts";
 import { checkAmount, checkAsset } from "../values.ts";
 
 type Args = readonly (string | undefined)[];
@@ -61,11 +61,12 @@ async function create(context: CommandContext, args: Args, flags: CreateFlags): 
   const asset = argument(args, 3);
   checkAmount(amount, "amount");
   checkAsset(asset);
-  const { settler, reference, memo, idempotencyKey = `cli.${randomBytes(12).toString("hex")}` } = flags;
+  const { settler, reference, memo, idempotencyKey = newRetryKey() } = flags;
   const expiresInSeconds = secondsOf(flags.expiresIn);
   return withLedger(context, flags, async ({ ledger }) => {
-    const { result, seq } = await ledger
-      .submit({
+    const key = { idempotencyKey, isChosen: flags.idempotencyKey !== undefined };
+    const { result, seq } = await withRetryKey(context.output, key, () =>
+      ledger.submit({
         type: "transfer.reserve",
         from,
         to,
@@ -76,10 +77,8 @@ async function create(context: CommandContext, args: Args, flags: CreateFlags): 
         reference,
         memo,
         idempotencyKey,
-      })
-      .catch((error: unknown) => {
-        throw explainTimeout(error, idempotencyKey);
-      });
+      }),
+    );
     const { reservation, expires, available, replayed } = result;
     if (replayed) {
       const { result: now } = await ledger.ask({ type: "reservation", reservation });

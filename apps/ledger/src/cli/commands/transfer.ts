@@ -1,5 +1,4 @@
 /** `transfer`, `issue` and `redeem` move money once per idempotency key, and can save the receipt. */
-import { randomBytes } from "node:crypto";
 import {
   addClusterOptions,
   argument,
@@ -8,9 +7,11 @@ import {
   examples,
   EXIT,
   keepReceipt,
+  newRetryKey,
   refusalOf,
   requireNewFile,
   usage,
+  withRetryKey,
   type ClientFlags,
   type Command,
   type CommandContext,
@@ -28,7 +29,6 @@ import {
 } from "../../state-machine/operations.ts";
 import type { Posted } from "../../state-machine/transfers.ts";
 import { withLedger, type Connection } from "../connection.ts";
-import { explainTimeout } from "../in-doubt.ts";
 import { checkAmount, checkAsset } from "../values.ts";
 
 interface PayFlags extends ClientFlags {
@@ -81,7 +81,8 @@ async function pay(context: CommandContext, op: Payment, flags: PayFlags): Promi
   if (flags.receipt !== undefined) requireNewFile(flags.receipt);
   return withLedger(context, flags, async (connection) => {
     try {
-      const { result, seq, block, receipt } = await submit(connection, op);
+      const key = { idempotencyKey: op.idempotencyKey, isChosen: flags.idempotencyKey !== undefined };
+      const { result, seq, block, receipt } = await withRetryKey(context.output, key, () => submit(connection, op));
       const file = flags.receipt;
       const lost = file === undefined ? undefined : keepReceipt(file, receipt, connection.cluster);
       const isKept = file !== undefined && lost === undefined;
@@ -106,12 +107,12 @@ async function pay(context: CommandContext, op: Payment, flags: PayFlags): Promi
       );
       if (lost !== undefined) throw lost;
     } catch (error) {
-      throw explainTimeout(explainUnknown(error), op.idempotencyKey);
+      throw explainUnknown(error);
     }
   });
 }
 
-const keyOf = (flags: PayFlags): string => flags.idempotencyKey ?? `cli.${randomBytes(12).toString("hex")}`;
+const keyOf = (flags: PayFlags): string => flags.idempotencyKey ?? newRetryKey();
 
 function addPayOptions(command: Command): Command {
   return addClusterOptions(
