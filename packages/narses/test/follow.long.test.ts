@@ -132,6 +132,35 @@ test("a mirror continues from its directory, and takes a snapshot once its block
   await expect(collect(writer.blocks({ from: 1 }))).rejects.toMatchObject({ code: "BLOCKS_PRUNED", data: { seq: 1 } });
 });
 
+test("a new mirror gives onBlock every block of a long chain, unless onReset accepts a snapshot", async () => {
+  await site.createCluster({ replicas: 1 });
+  const writer = await openClient();
+  for (let i = 0; i < 1_030; i++) await writer.submit(0);
+  const events: unknown[] = [];
+  await openMirror({ onBlock: (block) => void events.push(...block.events) });
+  expect(events).toEqual(slots(1, 1_030).map((count) => ({ count })));
+
+  const onReset = vi.fn();
+  await openMirror({ onBlock: () => undefined, onReset });
+  expect(onReset).toHaveBeenCalledOnce();
+});
+
+test("a mirror with onBlock alone fails rather than skip pruned blocks, and keeps its place", async () => {
+  await site.createCluster({ replicas: 1, parameters: SHORT_LOG }, { keepBlocks: { blocks: 4 } });
+  const dir = site.path("mirror");
+  const first = await openMirror({ dir });
+  await first.submit(0);
+  await first.close();
+  await site.submit("old", 45, 0);
+  await prunedPast(first.seq + 1);
+
+  const onBlock = vi.fn();
+  await expect(openMirror({ onBlock })).rejects.toMatchObject({ code: "BLOCKS_PRUNED", data: { seq: 1 } });
+  for (let start = 0; start < 2; start++)
+    await expect(openMirror({ dir, onBlock })).rejects.toMatchObject({ code: "BLOCKS_PRUNED" });
+  expect(onBlock).not.toHaveBeenCalled();
+});
+
 test.each(["pbft", "raft"] as const)("mirrors of a %s cluster follow a reconfiguration", async (engine) => {
   await site.createCluster(engine === "pbft" ? {} : { engine });
   const seen: number[] = [];

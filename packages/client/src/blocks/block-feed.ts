@@ -32,7 +32,7 @@ export interface BlockFeedOptions {
   readonly epochs: Epochs;
   readonly call: (replica: number, method: string, params: unknown, options: CallOptions) => Promise<unknown>;
   readonly timers: Timers;
-  /** True if the reader ends at a missing block. A mirror does not, because it goes on with a snapshot. */
+  /** True if the reader ends at a missing block. A mirror that may go on with a snapshot does not. */
   readonly endsAtGap?: boolean;
   /** Called when a source is replaced because it sent a wrong block. */
   readonly onInvalid?: (replica: number, problem: string) => void;

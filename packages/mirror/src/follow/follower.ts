@@ -8,7 +8,7 @@ import { memoryBlockStore, type AuthenticatedState } from "@narses/storage/porta
 import { catchUpFrom } from "./catch-up.ts";
 import { LocalChain } from "./local-chain.ts";
 
-/** A new mirror begins with a snapshot if the cluster has more blocks than this. */
+/** A new mirror begins with a snapshot if the cluster has more blocks than this, and if it may skip blocks. */
 const REPLAY_BLOCKS_MAX = 1_024;
 /** The mirror lets the process do other work after this many blocks in a row. */
 const BLOCKS_PER_TURN = 32;
@@ -27,6 +27,8 @@ export interface FollowerOptions {
   readonly onWrite: (key: string) => void;
   readonly onBlock: (block: AgreedBlock) => void;
   readonly onReset: (seq: number) => void;
+  /** Returns false if a listener relies on every block, and would not hear of a snapshot. */
+  readonly maySkipBlocks: () => boolean;
   /** Called whenever `chain` has a new head. */
   readonly onProgress: () => void;
   /** Returns whether the listeners have handled every block. Until then, a saved state could lose one. */
@@ -62,6 +64,9 @@ export class Follower {
       epochs: client.epochs,
       timers,
       call: client.call.bind(client),
+      get endsAtGap() {
+        return !options.maySkipBlocks();
+      },
       onInvalid: (replica: number, problem: string) =>
         logger.warn({ replica }, `replica ${replica} is faulty: ${problem}`),
     };
@@ -140,7 +145,8 @@ export class Follower {
     if (originOf(cluster) !== undefined || this.#options.seenSeq > 0) return;
     // After an upgrade, the program may no longer have the rules of the first blocks.
     const isUpgraded = cluster.appVersion !== epochs.current.cluster.appVersion;
-    if (isUpgraded) return;
+    const maySkip = this.#options.maySkipBlocks();
+    if (isUpgraded && maySkip) return;
     await openHeads({
       cluster,
       clusterId,
@@ -153,7 +159,7 @@ export class Follower {
       mustExist: false,
     });
     while (this.#feed.head === undefined && !this.#feed.lacks(1)) await this.#pause(RETRY_MS / 10);
-    if ((this.#feed.head ?? Infinity) > REPLAY_BLOCKS_MAX && (await this.#catchUp())) return;
+    if (maySkip && (this.#feed.head ?? Infinity) > REPLAY_BLOCKS_MAX && (await this.#catchUp())) return;
     this.#use(genesisHeader(state.root()));
   }
 
@@ -169,6 +175,7 @@ export class Follower {
   async #catchUp(): Promise<boolean> {
     const { client, state, timers, logger, onReset } = this.#options;
     if (this.#options.isDelivered()) await this.chain?.flush();
+    this.#refuseToSkip();
     const { quorums } = client.epochs.current;
     // A state without a confirmed block may be replaced by one of the same slot.
     const after = this.chain?.head.header.seq ?? Math.max(0, state.durableSeq - 1, this.#options.seenSeq - 1);
@@ -198,6 +205,7 @@ export class Follower {
       const installed = await catchUpFrom([...left], options).catch(onError);
       if (installed === undefined) continue;
       const { header, donor } = installed;
+      this.#refuseToSkip(); // A listener may have been added while the pages arrived.
       logger.info({ seq: header.seq, donor }, `the mirror has installed the state after block ${header.seq}`);
       this.obstacle = undefined;
       this.isInstalling = false;
@@ -217,6 +225,23 @@ export class Follower {
       timers,
     });
     return false;
+  }
+
+  /** @throws NarsesError if a snapshot would make a listener miss blocks without knowing it. */
+  #refuseToSkip(): void {
+    const { client, state, seenSeq, maySkipBlocks } = this.#options;
+    if (this.#stopped !== undefined || maySkipBlocks()) return;
+    const refusal = (code: "BLOCKS_PRUNED" | "UNAVAILABLE", cause: string, data = {}): NarsesError =>
+      new NarsesError(
+        code,
+        `${cause}, so the mirror needs a snapshot, and its onBlock listener would miss blocks. ` +
+          "Add an onReset listener that rebuilds from the state what you derive from the blocks",
+        data,
+      );
+    const seq = this.chain === undefined ? state.durableSeq : this.chain.head.header.seq + 1;
+    if (seq > 0) throw refusal("BLOCKS_PRUNED", `too few replicas have block ${seq} of the mirror's history`, { seq });
+    const isRestored = seenSeq === 0 && originOf(client.epochs.first.cluster) !== undefined;
+    throw refusal("UNAVAILABLE", isRestored ? "the cluster began with a restored state" : "the local state is damaged");
   }
 
   /** @throws the reason for which the mirror has stopped. */

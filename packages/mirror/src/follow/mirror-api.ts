@@ -30,7 +30,10 @@ export interface MirrorAnswer<Answer = unknown> {
  * the mirror, and gets the same block again at the next start.
  */
 export interface MirrorListeners<Op = unknown, Event = unknown> {
-  /** Called for each block in order, after the mirror has executed it. No answer overtakes a synchronous listener. */
+  /**
+   * Called for each block in order, after the mirror has executed it. No answer overtakes a synchronous listener.
+   * Without `onReset`, the mirror skips no block, and stops with an error if it cannot get one.
+   */
   readonly onBlock?: (block: DecodedBlock<Op, Event>) => unknown;
   /** Called when a snapshot has replaced the state. `onBlock` is never called for the blocks that it skipped. */
   readonly onReset?: (reset: { readonly seq: number }) => unknown;

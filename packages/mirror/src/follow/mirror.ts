@@ -152,6 +152,7 @@ export class RunningMirror implements Mirror {
         for (const listener of [...this.#resetListeners])
           this.#deliveries.deliver("reset", listener, { seq }, CALL_BYTES);
       },
+      maySkipBlocks: () => this.#blockListeners.size === 0 || this.#resetListeners.size > 0,
       onProgress: () => this.#onProgress(),
       isDelivered: () => this.#deliveries.isDone,
       waitForListeners: () => this.#waitForListeners(),
