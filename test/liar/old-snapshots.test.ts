@@ -11,7 +11,13 @@ const site = new Site();
 const complete: string[] = [];
 let twin: TransportHandlers | undefined;
 let isLying: (replica: number, method: string) => boolean = () => false;
-const save = (flags = "") => site.ok(`snapshot save @series --dir @old --keep 2 ${flags}`.trim());
+const save = () => site.ok("snapshot save @series --dir @old --keep 2");
+/** Returns what the error of an incomplete snapshot says about the file that was kept. */
+async function saveIncomplete(flags = ""): Promise<Record<string, unknown>> {
+  const { exit, text } = await site.run(`snapshot save @series --dir @old --keep 2 --json ${flags}`.trim());
+  expect(exit, text).toBe(5);
+  return (JSON.parse(text) as { error: { data: Record<string, unknown> } }).error.data;
+}
 const nameOf = ({ file }: Record<string, unknown>): string => basename(String(file));
 
 beforeAll(async () => {
@@ -58,7 +64,7 @@ test("a snapshot comes from another replica if the first one offers an old state
 test("old states neither fill the directory of --keep nor push out a complete snapshot", async () => {
   isLying = (replica, method) => replica === 0 && method === "snapshot";
   for (let day = 0; day < 3; day++) {
-    const saved = await save("--from-replica 0");
+    const saved = await saveIncomplete("--from-replica 0");
     expect(saved["lacking"]).toBeGreaterThan(0);
     expect(readdirSync(site.path("series")).sort()).toEqual([...complete, nameOf(saved)]);
   }
@@ -67,7 +73,7 @@ test("old states neither fill the directory of --keep nor push out a complete sn
 test("a liar that answers alone, and denies the later blocks, pushes out no complete snapshot", async () => {
   await Promise.all(site.replicas.splice(-3).map((replica) => replica.stop()));
   isLying = () => true;
-  const saved = await save();
+  const saved = await saveIncomplete();
   expect(saved["lacking"]).toBe(0);
   expect(readdirSync(site.path("series")).sort()).toEqual([...complete, nameOf(saved)]);
 });

@@ -30,14 +30,37 @@ test.each([undefined, "raft", "paxos"] as const)(
   },
 );
 
-test("a snapshot that cannot be current names the blocks that it lacks", async () => {
+test.each([undefined, "raft"] as const)(
+  "`read` shows the latest write of anybody, and orders nothing while there is no new one (engine %s)",
+  async (engine) => {
+    await site.createCluster({ ...(engine && { engine }) });
+    await site.submit("old", 8);
+    await site.stable(8);
+    await site.submit("old", 1, 1);
+    expect(await site.ok("read 9/0 --dir @old")).toMatchObject({ present: true, block: 16 });
+    expect(await site.ok("read count --dir @old")).toMatchObject({ value: 9, block: 16 });
+    expect(Math.max(...site.replicas.map((replica) => replica.status().head.seq))).toBe(16);
+  },
+);
+
+test("`submit` prints its idempotency key before it sends, and a repeat with that key executes nothing", async () => {
+  await site.createCluster({ replicas: 1 });
+  const { text } = await site.run("submit 0 --dir @old");
+  const [, key] = /^If no result follows, .* --idempotency-key (\S+), .*\n1 /.exec(text) ?? [];
+  expect(await site.ok(`submit 0 --dir @old --idempotency-key ${key}`)).toMatchObject({ result: 1, block: 1 });
+  expect(await site.ok("submit 0 --dir @old")).toMatchObject({ result: 2 });
+});
+
+test("a snapshot that cannot be current is kept, and the command fails with the blocks that it lacks", async () => {
   await site.createCluster();
   await site.submit("old", 11);
   await site.stable(8);
   for (const replica of site.replicas.splice(2)) await replica.stop();
-  const lacks = /warning: the snapshot lacks blocks 9 to 11/;
-  await site.expectOutput("snapshot save @one.snapshot --dir @old --timeout 5", 0, lacks);
-  await site.expectOutput("snapshot save @two.snapshot --home @old/replica-3", 0, lacks);
+  const lacks = /lacks blocks 9 to 11/;
+  await site.expectOutput("snapshot save @one.snapshot --dir @old --timeout 5", 5, lacks);
+  await site.expectOutput("snapshot save @two.snapshot --home @old/replica-3", 5, lacks);
+  for (const name of ["one", "two"])
+    expect(await site.ok(`snapshot verify @${name}.snapshot --dir @old`)).toMatchObject({ seq: 8 });
 });
 
 test("a replica prunes only what its archive has reported, also after a restart", async () => {

@@ -42,15 +42,17 @@ test("one survivor killed before any checkpoint restores every acknowledged oper
   await site.expectOutput(plan("new", "--survivor @old/replica-1"), 3, /DATA_DIR_LOCKED/);
   copy("old/replica-1", "killed");
   await site.stop();
-  expect(await site.ok("verify chain --dir @old --data @killed/data")).toMatchObject({
-    head: { seq: 0 },
-    absent: { first: 1, last: 5 },
-  }); // the vote log alone has them
+  const killed = await site.run("verify chain --dir @old --data @killed/data --json");
+  // The vote log alone has the blocks.
+  expect([killed.exit, JSON.parse(killed.text)]).toMatchObject([
+    5,
+    { head: { seq: 0 }, absent: { first: 1, last: 5 } },
+  ]);
   copy("killed", "voteless");
   rmSync(site.path("voteless/data/votes"), { recursive: true });
   await site.expectOutput(
     "verify chain --dir @old --data @voteless/data",
-    0,
+    5,
     /NOT COMPARED +with the replica's vote log/,
   );
   await site.expectOutput(
@@ -92,7 +94,7 @@ test("the new cluster has the last epoch's configuration, is signed by its admin
   await site.ok("archive @history --dir @old");
   copy("old/replica-1", "killed");
   await site.stop();
-  expect(await site.ok("snapshot save @stopped --home @old/replica-2")).toMatchObject({ seq: 32 });
+  await site.expectOutput("snapshot save @stopped --home @old/replica-2", 5, /lacks blocks 33 to 35/);
 
   const made = await site.ok(
     plan("new", `--survivor @behind --survivor @old/replica-0 --survivor @old/replica-3 --port ${await site.port()}`),
@@ -159,7 +161,7 @@ test("a copy from before a change is compared with its own vote log, also under 
   await site.submit("old", 5);
   copy("old/replica-1", "before");
   await site.change("old", "--set requestTimeoutTicks=7000");
-  expect(await site.ok("verify chain --dir @old --data @before/data")).toMatchObject({ absent: { first: 1 } });
+  await site.expectOutput("verify chain --dir @old --data @before/data", 5, /NOT HERE +slots 1 to/);
 });
 
 test("recovery stops at conflicting decisions, at a wrong state root, and at a block without a certificate", async () => {

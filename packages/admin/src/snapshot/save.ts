@@ -13,7 +13,7 @@ import {
   type OpenSnapshot,
   type VerifiedSnapshotHead,
 } from "@narses/client";
-import { NarsesError, type ClusterConfig } from "@narses/core";
+import { AdminError, NarsesError, type ClusterConfig } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
   saveSnapshot as writeSnapshot,
@@ -49,7 +49,7 @@ interface SaveOptions extends AdminOptions {
 
 export interface SavedSnapshot extends SnapshotInfo {
   readonly source: string;
-  /** The number of blocks that were known at the start, but that the snapshot does not cover. */
+  /** The number of acknowledged blocks that the snapshot does not cover. Any other number than 0 is an error. */
   readonly lacking: number;
   /** The path of the cluster file that must be kept with the snapshot, if the cluster was ever reconfigured. */
   readonly cluster?: string;
@@ -92,20 +92,36 @@ function requireBlock({ seq }: VerifiedSnapshotHead, needed: number): void {
   throw new NarsesError("SNAPSHOT_INVALID", `it claimed to have block ${needed}, but its state ends at block ${seq}`);
 }
 
-/** `head` is the newest block that was known at the start, and `cause` says why the snapshot may end before it. */
-function finish(
-  job: Job,
-  info: SnapshotInfo,
-  cluster: ClusterConfig,
-  { source, head, cause }: { source: string; head: number; cause: string },
-): SavedSnapshot {
-  const lacking = Math.max(0, head - info.seq);
-  if (lacking > 0) job.report("warning", `the snapshot lacks blocks ${info.seq + 1} to ${head}, because ${cause}`);
-  if ((cluster.links ?? []).length === 0) return { source, ...info, lacking };
-  // The original cluster file lacks the later epochs, and no replica can provide them once the cluster is lost.
-  const path = `${job.file}.cluster.json`;
+/** The original cluster file lacks the later epochs, and no replica can provide them once the cluster is lost. */
+function keepClusterFile(file: string, cluster: ClusterConfig): Pick<SavedSnapshot, "cluster"> {
+  if ((cluster.links ?? []).length === 0) return {};
+  const path = `${file}.cluster.json`;
   writeSynced(path, `${JSON.stringify(cluster, undefined, 2)}\n`);
-  return { source, ...info, lacking, cluster: path };
+  return { cluster: path };
+}
+
+interface Ending {
+  readonly source: string;
+  /** The newest block that was known at the start. */
+  readonly head: number;
+  /** Why the snapshot may end before `head`. */
+  readonly cause: string;
+  /** False if too few replicas have answered to rule out later blocks. */
+  readonly isHeadSure: boolean;
+}
+
+/** @throws AdminError UNAVAILABLE if the snapshot may lack acknowledged blocks. Its file stays. */
+function finish({ file }: Job, info: SnapshotInfo, cluster: ClusterConfig, ending: Ending): SavedSnapshot {
+  const { source, head, cause, isHeadSure } = ending;
+  const lacking = Math.max(0, head - info.seq);
+  const saved = { source, ...info, lacking, ...keepClusterFile(file, cluster) };
+  if (lacking === 0 && isHeadSure) return saved;
+  const problem =
+    lacking > 0
+      ? `it lacks blocks ${info.seq + 1} to ${head}, because ${cause}`
+      : `it may lack blocks after ${info.seq}, because too few replicas have answered`;
+  const message = `the snapshot ${file} is valid and was kept, but ${problem}. Save again while a quorum of replicas runs`;
+  throw new AdminError("UNAVAILABLE", "unreachable", message, { file, ...saved });
 }
 
 async function saveFromCluster(client: AppClient, job: Job): Promise<SavedSnapshot> {
@@ -120,6 +136,8 @@ async function saveFromCluster(client: AppClient, job: Job): Promise<SavedSnapsh
     change: (change) => submitter.change(change, { signal }),
   });
   const cause = `no newer checkpoint could be made: ${checkpoint.problem ?? "it did not become stable in time"}`;
+  const { strong, weak } = epochs.current.quorums;
+  const isHeadSure = client.status().connected.length >= strong && checkpoint.reporters >= weak;
   const untilMs = Date.now() + timeoutMs;
   const failed: number[] = [];
   let refusal: NarsesError | undefined;
@@ -159,7 +177,7 @@ async function saveFromCluster(client: AppClient, job: Job): Promise<SavedSnapsh
       let info: SnapshotInfo | undefined;
       try {
         info = await writeSnapshot(file, source, latest, { onProgress: job.onPages, signal });
-        return finish(job, info, latest, { source: source.name, head: checkpoint.seq, cause });
+        return finish(job, info, latest, { source: source.name, head: checkpoint.seq, cause, isHeadSure });
       } finally {
         await source.close(info !== undefined);
       }
@@ -172,8 +190,9 @@ async function saveFromCluster(client: AppClient, job: Job): Promise<SavedSnapsh
 
 /**
  * Saves the state to a new file, and verifies it while writing. `from` is a client, or the home of a stopped replica.
+ * @throws AdminError UNAVAILABLE if the snapshot may lack acknowledged blocks. The file is valid, and is kept.
  * @example
- * const { seq, lacking } = await saveSnapshot(client, "monday.snapshot");
+ * const { seq } = await saveSnapshot(client, "monday.snapshot");
  */
 export async function saveSnapshot(
   from: AppClient | string,
@@ -185,8 +204,8 @@ export async function saveSnapshot(
   const source = await stoppedSource(from);
   try {
     const info = await writeSnapshot(file, source, source.cluster, { onProgress: job.onPages, signal: job.signal });
-    const cause = "a stopped replica has only its last checkpoint. Save from the running cluster to get everything";
-    return finish(job, info, source.cluster, { source: from, head: source.lastBlock, cause });
+    const cause = "a stopped replica has only its last checkpoint";
+    return finish(job, info, source.cluster, { source: from, head: source.lastBlock, cause, isHeadSure: true });
   } finally {
     await source.close(true);
   }

@@ -1,4 +1,5 @@
 /** Implements `snapshot save` and `snapshot verify`. */
+import { existsSync } from "node:fs";
 import { Epochs, type AppClient } from "@narses/client";
 import { saveSnapshot, type SavedSnapshot } from "@narses/admin";
 import { verifySnapshot } from "@narses/host";
@@ -52,12 +53,13 @@ export async function save(
   const file = flags.keep === undefined ? target : nextInSeries(target, new Epochs(await readCluster(flags)).clusterId);
   requireNewFile(file);
   const started = performance.now();
-  const info =
-    flags.home === undefined
-      ? await saveFromCluster(context, file, flags)
-      : await saveFromHome(context, file, flags.home, flags);
-  if (flags.keep !== undefined)
+  const saving =
+    flags.home === undefined ? saveFromCluster(context, file, flags) : saveFromHome(context, file, flags.home, flags);
+  // An incomplete snapshot is kept too, so a job that tries again and again would otherwise fill the disk.
+  const info = await saving.finally(async () => {
+    if (flags.keep === undefined || !existsSync(file)) return;
     await pruneSeries(file, { keep: flags.keep, cluster: await readCluster(flags), note: context.output.note });
+  });
   const saved = ["saved", `${file}, from ${info.source} (${seconds(performance.now() - started)})`] as const;
   const by = info.cluster;
   const keep =
