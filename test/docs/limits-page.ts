@@ -201,9 +201,7 @@ export const settingsPage = (): string =>
       ["switch", "first profile with it", "value if the file omits it", "what happens without it"],
       SWITCHES.filter(({ current }) => current !== undefined).map(profileRow),
     ),
-    "Set the environment variable `NARSES_PROFILE` to the name of a profile to make `init`, `dev` and `createCluster`\n" +
-      "use that profile. The variable never changes an existing cluster. The ledger and the services add their own settings\n" +
-      "to any profile. A new service gets its newest rules, and a new ledger gets\n" +
+    "The ledger and the services add their own settings. A new service gets its newest rules, and a new ledger gets\n" +
       "[the rules that its options choose](../applications/ledger-administration.md#upgrade-the-rules).",
     ...settingSections().flatMap(({ title, intro, bounds }) => [
       `## ${title}`,

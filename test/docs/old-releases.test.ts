@@ -22,7 +22,7 @@ const MENTION = new RegExp(
     `\\b(?:releases?|versions?|Narses|profile)[\\s=:"\`]+${OLD}`,
     `\\b(?:of|from|since|before|until|up to)\\s+${OLD}(?!%|\\s+(?:to \\d|(?:[mµ]?s|seconds|[KMG]i?B|Mbit)\\b))`,
     `${OLD}\\s+(?:and|or)\\s+(?:earlier|older|later|newer)`,
-    `"${OLD}"|NARSES_PROFILE=${OLD}`,
+    `"${OLD}"`,
   ].join("|"),
   "gi",
 );

@@ -22,7 +22,7 @@ test("the example that adds an index changes no result and no state until the sw
   const { directory, path, load } = project({ "app.ts": WITHOUT_INDEX });
   linkZod(directory);
   const start = async () => {
-    const bench = await createTestBench(await load(), { profile: "current", version: 1, guard: false });
+    const bench = await createTestBench(await load(), { version: 1, guard: false });
     bench.apply({ type: "move", id: "a", city: "Rome" });
     let refusal: unknown;
     try {

@@ -14,7 +14,7 @@ const refused = (code: string) => expect.objectContaining({ code });
 
 async function open(guard = true) {
   const genesis = { acme: keysOf("acme"), birch: keysOf("birch") };
-  const bench = await createTestBench(app, { profile: "current", genesis, guard });
+  const bench = await createTestBench(app, { genesis, guard });
   const consentOf = (name: string, terms: Partial<Terms> = {}): Consent => {
     const key = signingKeyFromSeed(createHash("sha256").update(`narses test key: ${name}`).digest());
     const usual = { clusterId: "", party: "acme", sponsor: testKey("acme login"), purpose: ATTEMPT };
@@ -185,6 +185,6 @@ describe("a party", () => {
 
   test("cannot claim another's key in the genesis", async () => {
     const genesis = { acme: keysOf("acme"), birch: { ...keysOf("birch"), gateway: testKey("acme manager") } };
-    await expect(createTestBench(app, { profile: "current", genesis })).rejects.toThrow(testKey("acme manager"));
+    await expect(createTestBench(app, { genesis })).rejects.toThrow(testKey("acme manager"));
   });
 });

@@ -3,9 +3,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { RELEASE } from "@narses/core";
 import { connect, createCluster, defineStateMachine, silentLogger, startReplica } from "narses";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { recordingLogger } from "../../packages/runtime/test/support/fakes.ts";
 import { temporaryDirectory } from "../support/directories.ts";
+import { switchesAsOf } from "../support/old-parameters.ts";
 import { reservePorts } from "../support/ports.ts";
 import { eventually } from "../support/wait.ts";
 import { hasHistory } from "./history.ts";
@@ -24,8 +25,7 @@ const app = defineStateMachine({
 /** Every release can read the file of this cluster, so only the handshake can refuse a program. */
 async function oldestCluster(replicas: number) {
   const [port = 0] = await reservePorts(replicas);
-  vi.stubEnv("NARSES_PROFILE", "0.1");
-  return createCluster(join(temporaryDirectory(), "cluster"), { replicas, port }).finally(() => vi.unstubAllEnvs());
+  return createCluster(join(temporaryDirectory(), "cluster"), { replicas, port, parameters: switchesAsOf("0.1") });
 }
 
 async function started(start: typeof startReplica, home: string) {

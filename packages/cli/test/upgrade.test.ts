@@ -2,25 +2,26 @@
 import { existsSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { ConnectedClient } from "@narses/client";
+import { switchesAsOf } from "../../../test/support/old-parameters.ts";
 import { Site } from "./site.ts";
 
 const PLAN = "cluster plan @upgrade.json --upgrade --dir @old";
 const SIGN = "cluster sign @upgrade.json --home @old/replica-0";
+const OLD = switchesAsOf("0.3");
 
 let site: Site;
 beforeEach(() => {
   site = new Site();
-  vi.stubEnv("NARSES_PROFILE", "0.3");
 });
 afterEach(() => {
-  vi.unstubAllEnvs();
   vi.restoreAllMocks();
   return site.close();
 });
 
 test("one plan adopts what `status` lists, warns an offline signer too, and leaves nothing to do", async () => {
-  await site.createCluster({ replicas: 1, parameters: { orderedKeys: false } });
+  await site.createCluster({ replicas: 1, parameters: { ...OLD, orderedKeys: false } });
   await site.expectOutput("status --dir @old", 0, /workMax=0[^]*narses cluster plan upgrade.json --upgrade --dir /);
+  await site.expectOutput("doctor --home @old/replica-0", 3, /failure +parameters +workMax=0.* --upgrade/);
   const { warnings } = (await site.ok(PLAN)) as { warnings: string[] };
   expect(warnings.join()).toContain("WORK_EXCEEDED");
   await site.stop();
@@ -38,7 +39,7 @@ test("one plan adopts what `status` lists, warns an offline signer too, and leav
 });
 
 test("a replica that claims an older release can neither weaken the plan nor block it for good", async () => {
-  await site.createCluster();
+  await site.createCluster({ parameters: OLD });
   const { next } = await site.ok("cluster plan @honest.json --upgrade --dir @old");
   const ask = Reflect.get(ConnectedClient.prototype, "call");
   vi.spyOn(ConnectedClient.prototype, "call").mockImplementation(async function (this: ConnectedClient, ...args) {
@@ -51,7 +52,7 @@ test("a replica that claims an older release can neither weaken the plan nor blo
 });
 
 test("a plan whose split would fill the disk is applied only once there is room", async () => {
-  await site.createCluster({ replicas: 1 });
+  await site.createCluster({ replicas: 1, parameters: OLD });
   await site.ok(PLAN);
   await site.ok(SIGN);
   const ask = Reflect.get(ConnectedClient.prototype, "call");

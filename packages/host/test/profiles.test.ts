@@ -1,7 +1,7 @@
-/** A new cluster follows a profile, and input that this release does not know is explained. */
+/** A new cluster has today's parameters, and input that this release does not know is explained. */
 import { join } from "node:path";
 import { parseClusterFile } from "@narses/client";
-import { parametersOf, RELEASES } from "@narses/core";
+import { parametersOf } from "@narses/core";
 import { afterEach, expect, test, vi } from "vitest";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 import { createCluster, createMember, parseCluster } from "../src/index.ts";
@@ -9,27 +9,13 @@ import { createCluster, createMember, parseCluster } from "../src/index.ts";
 const root = suiteDirectory();
 
 afterEach(() => {
-  vi.unstubAllEnvs();
   vi.restoreAllMocks();
 });
 
-test.each(RELEASES)("NARSES_PROFILE=%s creates the cluster of that release", async (release) => {
-  vi.stubEnv("NARSES_PROFILE", release);
-  expect((await createCluster(join(root, release))).cluster.parameters).toEqual(parametersOf(release));
-});
-
-test("a parameter that is given wins over the profile, and the profile changes no existing cluster", async () => {
-  const { cluster } = await createCluster(join(root, "existing"));
-  expect(cluster.parameters).toEqual(parametersOf("current"));
-  vi.stubEnv("NARSES_PROFILE", "0.3");
-  expect((await createCluster(join(root, "existing"))).cluster).toEqual(cluster);
+test("a new cluster gets today's parameters, and a parameter that is given wins", async () => {
+  expect((await createCluster(join(root, "usual"))).cluster.parameters).toEqual(parametersOf("current"));
   const given = await createCluster(join(root, "given"), { parameters: { workMax: 50_000 } });
-  expect(given.cluster.parameters).toEqual({ ...parametersOf("0.3"), workMax: 50_000 });
-});
-
-test("the profile of a newer release asks for an upgrade", async () => {
-  vi.stubEnv("NARSES_PROFILE", "7.0");
-  await expect(createCluster(join(root, "newer"))).rejects.toThrow(/NARSES_PROFILE.*upgrade Narses/);
+  expect(given.cluster.parameters).toEqual({ ...parametersOf("current"), workMax: 50_000 });
 });
 
 test("both parsers answer the cluster file of a newer release with the advice to upgrade", async () => {

@@ -34,32 +34,27 @@ test.each<[string, string, object]>([
   ["iterator.invented", "new Set().values().invented()", ITERATOR],
   ["process.invented", "process.invented()", process],
   ["util.invented", "util.invented()", util],
-])("a bench of release 0.7 refuses %s in `%s`, and puts it back", async (api, expression, owner) => {
+])("a bench refuses %s in `%s`, and puts it back", async (api, expression, owner) => {
   const descriptor = invent(owner);
   const rules = await rulesOf(expression, 'import util from "node:util";');
-  const bench = await createTestBench(rules, { profile: "0.7" });
+  const bench = await createTestBench(rules);
   expect(() => bench.apply(0)).toThrow(
     expect.objectContaining({ hazards: [expect.objectContaining({ api, at: expect.stringMatching(/app\.ts:2$/) })] }),
   );
   expect(Object.getOwnPropertyDescriptor(owner, "invented")).toEqual(descriptor);
 });
 
-test("every bench that a test of release 0.6 can have, and the plain guard, warn once", async () => {
+test("the plain guard warns once", async () => {
   invent(globalThis);
   const warned = warnings();
-  const apps = [
-    await createTestBench(await rulesOf("invented()"), { profile: "0.6" }),
-    await createTestBench(await rulesOf("invented()"), { profile: "current" }),
-    await createTestBench(await rulesOf("invented()")),
-    guardDeterminism(await rulesOf("invented()")),
-  ];
-  for (const app of apps) expect([0, 1].map((op) => app.apply(op, context as never))).toEqual([7, 7]);
-  expect(warned()).toEqual(apps.map(() => expect.stringContaining("used globalThis.invented")));
+  const app = guardDeterminism(await rulesOf("invented()"));
+  expect([0, 1].map((op) => app.apply(op, context as never))).toEqual([7, 7]);
+  expect(warned()).toEqual([expect.stringContaining("used globalThis.invented")]);
 });
 
-test("the current bench refuses Temporal, which reads the clock", async () => {
+test("a bench refuses Temporal, which reads the clock", async () => {
   if (!("Temporal" in globalThis)) invent(globalThis, "Temporal");
-  const bench = await createTestBench(await rulesOf("typeof Temporal"), { profile: "current" });
+  const bench = await createTestBench(await rulesOf("typeof Temporal"));
   expect(() => bench.apply(0)).toThrow("globalThis.Temporal");
 });
 
@@ -67,23 +62,23 @@ test("a package's own global is no built-in, even if another copy of the package
   invent(globalThis, "__settings");
   const warned = warnings();
   const rules = await rulesOf("globalThis.__settings()", "globalThis.__settings ??= () => 8;");
-  expect([(await createTestBench(rules, { profile: "0.7" })).apply(0), warned()]).toEqual([7, []]);
+  expect([(await createTestBench(rules)).apply(0), warned()]).toEqual([7, []]);
 });
 
 test("an application without a rules file gets only a warning, because it may have set the global itself", async () => {
   invent(globalThis);
   const warned = warnings();
   const app = { apply: () => (Reflect.get(globalThis, "invented") as () => number)() };
-  expect((await createTestBench(app, { profile: "0.7" })).apply(0)).toBe(7);
+  expect((await createTestBench(app)).apply(0)).toBe(7);
   expect(warned()).toContainEqual(expect.stringContaining("used globalThis.invented"));
 });
 
 test("a polyfill of the rules counts as their own code, unless it yields to the built-in", async () => {
   invent(globalThis);
-  const own = await createTestBench(await rulesOf("invented()", "globalThis.invented = () => 8;"), { profile: "0.7" });
+  const own = await createTestBench(await rulesOf("invented()", "globalThis.invented = () => 8;"));
   expect(own.apply(0)).toBe(8);
   const yielding = await rulesOf("invented()", "globalThis.invented ??= () => 8;");
-  const bench = await createTestBench(yielding, { profile: "0.7" });
+  const bench = await createTestBench(yielding);
   expect(() => bench.apply(0)).toThrow("globalThis.invented");
 });
 
@@ -97,7 +92,7 @@ test("the known built-ins, the helpers of Narses and an own field with a new bui
     Object.assign([], { invented: 1 }).invented, structuredClone([2, 1]).toSorted().at(0),
     new TextDecoder().decode(new TextEncoder().encode("a")), new Date(0).toISOString(), util.format("%o", 1n),
   ]`;
-  const bench = await createTestBench(await rulesOf(body, imports), { profile: "0.7" });
+  const bench = await createTestBench(await rulesOf(body, imports));
   expect([bench.apply(0), warned()]).toEqual([[true, 1, 1, "a", "1970-01-01T00:00:00.000Z", "1n"], []]);
 });
 

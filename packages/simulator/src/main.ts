@@ -235,7 +235,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
 
 const simOptions = (o: Partial<RunCommand>): Omit<FeatureOptions, "seed"> => ({
   drawsFeatures: o.features !== false && o.app === undefined && o.profile === undefined,
-  ...(o.profile !== undefined && { profile: o.profile }),
+  ...((o.profile ?? o.app) !== undefined && { profile: o.profile ?? "current" }),
   ...(o.engine !== undefined && o.engine !== "pbft" && { engine: o.engine }),
   ...(o.faults !== undefined && { faults: o.faults }),
   ...(o.n !== undefined && { n: o.n }),

@@ -36,8 +36,9 @@ export type FaultKind = (typeof FAULT_KINDS)[number];
 export interface SimOptions {
   readonly seed: number | string;
   /**
-   * Turns on the switches that `init` of this release writes, such as the budget of work. Pass "current" to test a new
-   * cluster. Without a profile, a run has the rules of release 0.3. `parameters` take precedence.
+   * Turns on the switches that `init` of this release writes, such as the budget of work. Your own application gets
+   * "current", the rules of a new cluster. Without a profile, the built-in counter has the rules of release 0.3.
+   * `parameters` take precedence.
    */
   readonly profile?: Profile;
   /**

@@ -17,7 +17,6 @@ import { type FailureKind, Violation } from "./base/violation.ts";
 import type { Counters, World } from "./world.ts";
 import { assemble } from "./cast.ts";
 import { runPhases } from "./phases.ts";
-import { BUDGET_WARNING, exceededUsualBudget, OVER_USUAL_BUDGET, USUAL_BUDGET } from "./history/usual-budget.ts";
 
 export interface SimResult {
   readonly outcome: "ok" | FailureKind;
@@ -70,7 +69,7 @@ export function simulate(options: SimOptions): Promise<SimResult>;
  * @throws TypeError if `app` has no `apply` function or `options.operation` is not a function.
  * @throws RangeError if an option is out of range.
  * @example
- * const result = await simulate(app, { seed: 42, profile: "current", operation });
+ * const result = await simulate(app, { seed: 42, operation });
  * if (result.outcome !== "ok") throw new Error(result.detail);
  */
 export function simulate(app: StateMachine, options: AppOptions): Promise<SimResult>;
@@ -82,13 +81,13 @@ export async function simulate(first: StateMachine | SimOptions, second?: AppOpt
   const warning =
     result.outcome === "ok" && result.version !== undefined ? nothingSucceeded(result.results) : undefined;
   if (warning !== undefined) process.emitWarning(`seed ${result.plan.seed}: ${warning}`);
-  if (exceededUsualBudget(result.coverage)) process.emitWarning(`seed ${result.plan.seed}: ${BUDGET_WARNING}`);
   return result;
 }
 
 /** Simulates an application, and leaves it to the caller to warn. */
 export function simulateQuietly(app: unknown, options: AppOptions | undefined): Promise<SimResult> {
-  return simulateWith(applicationOf(app, options), options as AppOptions);
+  const application = applicationOf(app, options);
+  return simulateWith(application, { ...(options as AppOptions), profile: options?.profile ?? "current" });
 }
 
 /** The options for simulating your own application. */
@@ -213,9 +212,6 @@ class Run {
       for (const [fault, count] of Object.entries(machine?.disk.health.met ?? {}))
         if (count > 0) world.coverage.sometimes(diskId(fault as keyof DiskHealth["met"]));
     }
-    const { profile, features, parameters } = world.plan;
-    const hasChosenBudget = (profile ?? features ?? parameters.workMax) !== undefined;
-    if (!hasChosenBudget && (world.report.workPeak ?? 0) > USUAL_BUDGET) world.coverage.sometimes(OVER_USUAL_BUDGET);
     const cause = failure?.cause;
     return {
       outcome: failure?.kind ?? "ok",

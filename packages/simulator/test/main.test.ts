@@ -79,7 +79,7 @@ describe("narses-sim", () => {
     const help = lines.join("\n");
     for (const part of [
       "--faults <kind>",
-      "npx narses-sim --app ./my-app.ts --profile current --seed 42 --faults byzantine",
+      "npx narses-sim --app ./my-app.ts --seed 42 --faults byzantine",
       "   3  liveness",
       "  64  wrong usage",
     ])

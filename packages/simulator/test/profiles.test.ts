@@ -1,4 +1,4 @@
-/** With a profile, the bench and the simulator follow the rules of the cluster that `init` creates. */
+/** The bench and the simulation of an application follow the rules of the cluster that `init` creates. */
 import { defineStateMachine, switchesOf } from "@narses/core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Random } from "../src/base/random.ts";
@@ -33,29 +33,22 @@ function warnings() {
 }
 
 describe("a bench", () => {
-  test("refuses 6,000 keys under the current profile", async () => {
-    const bench = await createTestBench(app, { profile: "current", guard: false });
+  test("refuses 6,000 keys, as a new cluster does", async () => {
+    const bench = await createTestBench(app, { guard: false });
     expect(() => bench.apply({ keys: 6_000 })).toThrow(expect.objectContaining({ code: "WORK_EXCEEDED" }));
     expect(bench.apply({ keys: 5 })).toBe(1);
   });
 
-  test.each([
-    [{}, 1],
-    [{ profile: "0.3" }, 0],
-    [{ workMax: 0 }, 0],
-    [{ profile: "current", workMax: 0 }, 0],
-  ] as const)("with the options %j executes expensive calls, and gives %i warnings", async (options, count) => {
-    const seen = warnings();
-    const bench = await createTestBench(app, options);
+  test("executes expensive calls if the test turns the budget off", async () => {
+    const bench = await createTestBench(app, { workMax: 0 });
     expect([bench.apply({ units: 300_000 }), bench.apply({ units: 300_000 })]).toEqual([1, 2]);
-    expect(seen).toHaveLength(count);
   });
 });
 
 describe("a simulation", () => {
   const expensive = (random: Pick<Random, "pick">) => ({ units: random.pick([1, 150_000, 300_000]) });
 
-  test.each([{ profile: "current" }, { parameters: { workMax: 250_000 } }] as const)(
+  test.each([{}, { profile: "current" }] as const)(
     "with %j counts refused operations, and accepts deferred ones",
     async (options) => {
       const run = await simulate(app, { ...SHORT, ...options, operation: expensive, traceLines: 10_000 });
@@ -72,28 +65,19 @@ describe("a simulation", () => {
     const fitting = 450_000 - bench.work;
     const operation: AppOptions["operation"] = (random) =>
       random.chance(0.2) ? { keys: 2 } : { keys: 2, later: 1, units: fitting + random.int(0, 1) };
-    const run = await simulate(app, { ...SHORT, profile: "current", operation });
+    const run = await simulate(app, { ...SHORT, operation });
     expect(run.detail).toBeUndefined();
     expect(run.results["WORK_EXCEEDED"]).toBeGreaterThan(3);
   });
 
   test("follows timers that exceed the budget or must wait for a later block", async () => {
     const operation: AppOptions["operation"] = (random) => ({ later: random.pick([1, 100_000, 300_000]) });
-    expect((await simulate(app, { ...SHORT, profile: "current", operation })).detail).toBeUndefined();
-  });
-
-  test("without a profile keeps its results, and warns", async () => {
-    const seen = warnings();
-    expect(Object.keys((await simulate(app, { ...SHORT, operation: expensive })).results)).toEqual(["ok"]);
-    await assertSimulation(app, { ...SHORT, seeds: 2, operation: () => ({ units: 300_000 }) });
-    await simulate(app, { ...SHORT, profile: "0.3", operation: expensive });
-    await simulate(app, { ...SHORT, operation: () => ({ units: 200_000 }) });
-    expect(seen).toEqual([[expect.stringContaining("WORK_EXCEEDED")], [expect.stringContaining("WORK_EXCEEDED")]]);
+    expect((await simulate(app, { ...SHORT, operation })).detail).toBeUndefined();
   });
 
   test("in an assertion reports the operations that the budget has refused", async () => {
     const seen = warnings();
-    const options = { ...SHORT, profile: "current", seeds: 1 } as const;
+    const options = { ...SHORT, seeds: 1 } as const;
     await assertSimulation(app, { ...options, operation: expensive });
     expect(seen).toEqual([[expect.stringContaining("WORK_EXCEEDED")]]);
     await expect(assertSimulation(app, { ...options, operation: () => ({ units: 300_000 }) })).rejects.toThrow(

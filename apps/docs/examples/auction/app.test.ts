@@ -6,7 +6,7 @@ import { sealOf } from "./messages.ts";
 import { invariant, operation } from "./simulation.ts";
 
 await test("the highest revealed bid wins", async () => {
-  const bench = await createTestBench(app, { profile: "current" });
+  const bench = await createTestBench(app);
   const [lot, salt] = ["crane", "0".repeat(64)];
   const bids = [
     { company: "acme", amount: 700 },
@@ -26,5 +26,5 @@ await test("the highest revealed bid wins", async () => {
 });
 
 await test("no revealed bid beats the winner, whatever faults occur", async () => {
-  await assertSimulation(app, { profile: "current", operation, invariant, seeds: 2 });
+  await assertSimulation(app, { operation, invariant, seeds: 2 });
 });

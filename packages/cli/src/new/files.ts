@@ -11,7 +11,7 @@ import { z } from "zod";
 export const app = defineApplication({
   version: 1, // Increase this with any change after a cluster has run this version. Keep the old files in rules/.
   types: declareTypes<{ refusal: "TOO_LITTLE" }>(),
-  operation: z.discriminatedUnion("type", [z.object({ type: z.literal("add"), amount: z.int() })]),
+  operation: z.discriminatedUnion("type", [z.strictObject({ type: z.literal("add"), amount: z.int() })]),
   handlers: {
     add({ amount }, { store, refusal }) {
       const total = Number(store.get("total") ?? 0) + amount;
@@ -20,7 +20,7 @@ export const app = defineApplication({
       return total;
     },
   },
-  question: z.discriminatedUnion("type", [z.object({ type: z.literal("total") })]),
+  question: z.discriminatedUnion("type", [z.strictObject({ type: z.literal("total") })]),
   questions: {
     total: (_question, { store }) => Number(store.get("total") ?? 0),
   },
@@ -42,7 +42,7 @@ const rules = await loadRules<typeof app>(\`rules/v\${app.version ?? 1}.cjs\`);
 
 // The bench runs the real executor, without a cluster.
 test("the total never falls below zero", async () => {
-  const bench = await createTestBench(rules, { profile: "current" });
+  const bench = await createTestBench(rules);
   assert.equal(bench.apply({ type: "add", amount: 5 }), 5);
   assert.throws(() => bench.apply({ type: "add", amount: -6 }), { code: "TOO_LITTLE" });
   assert.equal(bench.query({ type: "total" }), 5);
@@ -51,7 +51,6 @@ test("the total never falls below zero", async () => {
 // The simulator runs four replicas with crashes, network faults and one Byzantine replica. A seed repeats its run.
 test("the replicas agree under faults", async () => {
   await assertSimulation(rules, {
-    profile: "current",
     seeds: 3,
     operation,
     invariant: (store) => Number(store.get("total") ?? 0) >= 0,

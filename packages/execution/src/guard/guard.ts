@@ -67,7 +67,7 @@ export function guardDeterminism<Op, Result, Question, Answer>(
   return guardWith(app as StateMachine, options) as StateMachine<Op, Result, Question, Answer>;
 }
 
-/** `refusesUnknown` chooses the unknown built-ins whose use by a rules file is a violation, and not only a warning. */
+/** With `refusesUnknown`, a rules file's use of an unknown built-in is a violation, and not only a warning. */
 export function guardWith(app: StateMachine, options: GuardOptions & Pick<Subject, "refusesUnknown">): Application {
   const { refusesUnknown } = options;
   const fresh = (): StateMachine => atOnce(options.fresh?.(), "guardDeterminism: `fresh` must be synchronous") ?? app;
@@ -95,7 +95,7 @@ interface Subject {
   readonly second: () => Application;
   readonly reloaded: (() => Application) | undefined;
   readonly file?: RulesFile;
-  readonly refusesUnknown?: ((api: string) => boolean) | undefined;
+  readonly refusesUnknown?: boolean | undefined;
   /** Takes the findings that are no violations, because earlier releases have accepted them. */
   readonly warn: (topic: string, text: string) => void;
 }
@@ -224,8 +224,7 @@ function watcherOf({ file, reloaded, refusesUnknown, warn }: Subject, hazards: H
   const isSource = file === undefined && reloaded !== undefined;
   return {
     forbids: (api, why) => note(api, why, !(isSource && why === FLOAT)),
-    noteVersion: (api, why) =>
-      void note(api, why, why === UNKNOWN ? refusesUnknown?.(api) === true : file !== undefined),
+    noteVersion: (api, why) => void note(api, why, why === UNKNOWN ? refusesUnknown === true : file !== undefined),
   };
 }
 

@@ -1,8 +1,7 @@
-/** Chooses the parameters of a new cluster: a profile, and the caller's values on top of it. */
+/** Chooses the parameters of a new cluster: today's switches, and the caller's values on top of them. */
 import {
   isAfter,
   PARAMETER_DEFAULTS,
-  profileNamed,
   SWITCHES,
   switchesOf,
   WINDOW,
@@ -10,12 +9,11 @@ import {
   type Parameters,
 } from "@narses/core";
 
-/** @throws NarsesError CONFIG_INVALID if `NARSES_PROFILE` names no profile. */
 export function newParameters(
   engine: EngineName | "pbft" | undefined,
   given: Partial<Parameters> = {},
 ): Partial<Parameters> {
-  const switches = switchesOf(profileNamed(process.env["NARSES_PROFILE"] || "current", "NARSES_PROFILE"), engine);
+  const switches = switchesOf("current", engine);
   const compactViewChange = given.compactViewChange ?? switches.compactViewChange === true;
   // A window or an interval that is given alone must still fit the default of the other one.
   const isNormal = compactViewChange && (given.logWindow ?? given.checkpointInterval) === undefined;

@@ -3,10 +3,10 @@ import { EXIT } from "./exit.ts";
 import { PROGRAM } from "./program.ts";
 
 const EXAMPLES: readonly (readonly [string, string])[] = [
-  ["--app ./my-app.ts --profile current --seed 42 --faults byzantine", "run your application with one seed"],
-  ["--app ./my-app.ts --profile current --seeds 1000", "run a thousand seeds on all cores; an interrupted run resumes"],
+  ["--app ./my-app.ts --seed 42 --faults byzantine", "run your application with one seed"],
+  ["--app ./my-app.ts --seeds 1000", "run a thousand seeds on all cores; an interrupted run resumes"],
   [
-    "--app ./my-app.ts --profile current --seed 42 --chart out.svg --from 200 --to 260",
+    "--app ./my-app.ts --seed 42 --chart out.svg --from 200 --to 260",
     "draw the messages between 200 and 260 ms as an SVG chart",
   ],
   ["42 --trace 100", "run the built-in counter and print the last 100 lines of the trace"],

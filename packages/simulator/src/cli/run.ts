@@ -14,7 +14,6 @@ import { EXIT, type ExitCode } from "./exit.ts";
 import { PROGRAM } from "./program.ts";
 import { simulateAt } from "./seeds.ts";
 import type { Depth } from "../base/depth.ts";
-import { BUDGET_WARNING, exceededUsualBudget } from "../history/usual-budget.ts";
 
 export const LINES_ON_FAILURE = 60;
 /** A campaign with at least this many seeds keeps a state file even without `--state`. */
@@ -64,11 +63,7 @@ async function runOne({ seed, lines, depth, appPath, chart, options, flags, prin
 }
 
 /** Prints how the application's operations ended, and returns whether any succeeded. */
-function printResults(
-  { results, coverage }: Pick<SimResult, "results" | "coverage">,
-  print: (line: string) => void,
-): boolean {
-  if (exceededUsualBudget(coverage)) print(`warning: ${BUDGET_WARNING}`);
+function printResults({ results }: Pick<SimResult, "results">, print: (line: string) => void): boolean {
   const warning = nothingSucceeded(results);
   print(warning ?? `results                ${resultsText(results)}`);
   return warning === undefined;

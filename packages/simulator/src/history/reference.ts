@@ -72,8 +72,6 @@ export interface ReplayedLog {
   readonly mistake: Mistake | undefined;
   /** The version of the rules at the end. */
   readonly version: number;
-  /** The most units of work that one operation or timer used. */
-  readonly workPeak: number;
 }
 
 function brokenInvariant(
@@ -126,7 +124,6 @@ export function replayApplication(
   state.keep();
   mistake ??= brokenInvariant(invariant, state, 0, "genesis");
   let previousTime = 0;
-  let workPeak = 0;
   for (let seq = base + 1; log.has(seq); seq++) {
     const { batch, header, idle, deferred, workMax, upgradeTo = 0 } = log.get(seq) as AgreedSlot;
     const check = (id: string): void => {
@@ -149,7 +146,6 @@ export function replayApplication(
       const output = applied(apply, state, meter, (error) => {
         mistake ??= { of: "apply", id, error };
       });
-      workPeak = Math.max(workPeak, meter.used);
       if (invariant !== undefined)
         check(timer === undefined ? `the operation ${JSON.stringify(decoded.value).slice(0, 200)}` : id);
       return output;
@@ -185,7 +181,7 @@ export function replayApplication(
     }
     previousTime = header.timestampMs;
   }
-  return { replayed, mistake, version: state.version, workPeak };
+  return { replayed, mistake, version: state.version };
 }
 
 const OUT_OF_WORK = "!WORK_EXCEEDED";

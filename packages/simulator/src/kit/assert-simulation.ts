@@ -6,7 +6,6 @@ import type { NextOperation } from "../application.ts";
 import { addCounts, type Counts } from "../coverage/coverage.ts";
 import { nothingSucceeded, resultsText } from "../history/results.ts";
 import { simulateQuietly, type AppOptions } from "../simulate.ts";
-import { BUDGET_WARNING, exceededUsualBudget } from "../history/usual-budget.ts";
 
 /** The options of `assertSimulation`. */
 export interface SimulationOptions<Op = unknown> extends Omit<AppOptions, "seed" | "operation"> {
@@ -32,7 +31,6 @@ export interface SimulationSummary {
  * @example
  * test("the replicas agree under faults", async () => {
  *   await assertSimulation(app, {
- *     profile: "current",
  *     operation: (random) => ({ type: "add", amount: random.int(1, 9) }),
  *   });
  * });
@@ -43,7 +41,6 @@ export async function assertSimulation<Op>(
 ): Promise<SimulationSummary> {
   let results: Counts = {};
   let isUpgraded = false;
-  let isOverBudget = false;
   for (let seed = first; seed < first + seeds; seed++) {
     const run = await simulateQuietly(app, { replicas: 4, faults: "all", ...options, seed });
     if (run.outcome !== "ok") {
@@ -52,9 +49,7 @@ export async function assertSimulation<Op>(
     }
     results = addCounts(results, run.results);
     isUpgraded ||= run.version === (app.version ?? 1);
-    isOverBudget ||= exceededUsualBudget(run.coverage);
   }
-  if (isOverBudget) process.emitWarning(BUDGET_WARNING);
   const warning = nothingSucceeded(results);
   if (warning !== undefined) throw new AssertionError({ message: warning });
   if ("WORK_EXCEEDED" in results)

@@ -6,10 +6,8 @@ import {
   conforming,
   epoch,
   fromHex,
-  isAfter,
   NULL_DIGEST,
   parametersOf,
-  profileNamed,
   requestId,
   rulesAt,
   rulesFolderOf,
@@ -44,8 +42,6 @@ import {
 import { silentLogger } from "@narses/runtime";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { blockHash, createCodec, decodeResult, encodePayload, type Codec, type OperationResult } from "@narses/wire";
-import { BUDGET_WARNING, USUAL_BUDGET } from "../history/usual-budget.ts";
-import type { SimOptions } from "../options.ts";
 import { startFromGenesis, startFromSnapshot, type Start } from "./bench-start.ts";
 
 /** The default time of a new bench, which is the start of the year 2030. */
@@ -55,12 +51,8 @@ const TIMER_BLOCKS_MAX = 100_000;
 
 /** The options of `createTestBench`. */
 export interface TestBenchOptions {
-  /**
-   * Follows the rules of a cluster that `init` of this release creates. Pass "current" to test a new cluster. Without a
-   * profile, the bench has the rules of release 0.3, and warns of a call that a new cluster would refuse for its work.
-   * From "0.7" on, a built-in that the guard does not know is a violation in a rules file, and not only a warning.
-   */
-  readonly profile?: SimOptions["profile"];
+  /** A bench always has the rules of a new cluster, so this changes nothing. */
+  readonly profile?: "current";
   /** The data for the application's `genesis`. A function receives the public keys of alice, bob and carol. */
   readonly genesis?: unknown;
   /**
@@ -74,7 +66,7 @@ export interface TestBenchOptions {
   readonly version?: number;
   /** Whether the determinism guard repeats each call. The default is true. */
   readonly guard?: boolean;
-  /** Refuses calls that need more work than this, as the cluster parameter does. The default is the profile's budget. */
+  /** Refuses calls that need more work than this, as the cluster parameter does. The default is a new cluster's. */
   readonly workMax?: number;
 }
 
@@ -167,7 +159,7 @@ class Bench implements TestBench {
     error: ({ stack, reason }) => void this.#failures.push(String(stack ?? reason)),
   };
 
-  constructor(app: Application, { state, header }: Start, time: number, given: Parameters, warnsOfWork: boolean) {
+  constructor(app: Application, { state, header }: Start, time: number, given: Parameters) {
     this.#app = app;
     this.#state = state;
     this.time = time;
@@ -177,13 +169,9 @@ class Bench implements TestBench {
     // The snapshot may hold earlier sessions of the same keys.
     this.#session = header.seq === 0 ? 0 : sessionNumber(header.seq, SESSIONS_PER_ANCHOR - 1);
     const head = { header, hash: blockHash(hasher, header) };
-    let mayWarn = warnsOfWork;
     const onWork = (units: number): void => {
       this.work = units;
       this.#workPeak = Math.max(this.#workPeak, units);
-      if (!mayWarn || units <= USUAL_BUDGET) return;
-      mayWarn = false;
-      process.emitWarning(BUDGET_WARNING);
     };
     // The executor counts work only under a budget.
     const parameters = { ...given, workMax: given.workMax || Infinity };
@@ -296,7 +284,7 @@ function warnOfSource(): void {
  *
  * @throws the error of the application's `genesis`, and NarsesError APP_VERSION if it lacks `options.version`.
  * @example
- * const bench = await createTestBench(app, { profile: "current" });
+ * const bench = await createTestBench(app);
  * assert.equal(bench.apply({ type: "add", amount: 5 }, { as: "alice" }), 5);
  * assert.equal(bench.query({ type: "total" }), 5);
  */
@@ -304,18 +292,10 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
   app: Application<Op, Result, Question, Answer, Types>,
   options: TestBenchOptions = {},
 ): Promise<TestBench<Op, Result, Question, Answer, Types> & { readonly work: number }> {
-  const { profile, workMax, snapshot, guard = true } = options;
-  const release = profileNamed(profile ?? "0.3", "profile");
-  const parameters = {
-    ...parametersOf(release),
-    ...(workMax !== undefined && { workMax }),
-  };
+  const { workMax, snapshot, guard = true } = options;
+  const parameters = { ...parametersOf("current"), ...(workMax !== undefined && { workMax }) };
   if (guard && rulesFolderOf(app) === undefined) warnOfSource();
-  // A test that names "current" may be older than this check, and must keep passing. Only `Temporal` is refused there
-  // too, because it reads the clock and the time zone.
-  const refusesUnknown = (api: string): boolean =>
-    release === "current" ? api === "globalThis.Temporal" : isAfter(release, "0.6");
-  const running: Application = guard ? guardWith(app as Application, { refusesUnknown }) : app;
+  const running: Application = guard ? guardWith(app as Application, { refusesUnknown: true }) : app;
   if (snapshot !== undefined && (options.genesis ?? options.version) !== undefined)
     throw new TypeError("a snapshot brings its own state, so it cannot be combined with `genesis` or `version`");
   const keys = ["alice", "bob", "carol"].map(testKey);
@@ -323,6 +303,5 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
     ? startFromGenesis(running, { ...options, keys, isOrdered: parameters.orderedKeys === true })
     : startFromSnapshot(running, snapshot));
   const { time = snapshot === undefined ? START_MS : start.header.timestampMs } = options;
-  return new Bench(running, start, time, parameters, (profile ?? workMax) === undefined) as Bench &
-    TestBench<Op, Result, Question, Answer, Types>;
+  return new Bench(running, start, time, parameters) as Bench & TestBench<Op, Result, Question, Answer, Types>;
 }

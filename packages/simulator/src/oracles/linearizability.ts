@@ -54,8 +54,6 @@ export interface ApplicationReport {
   /** The number of executed operations by result, which is "ok" or the code of a refusal. */
   readonly results: Record<string, number>;
   version?: number | undefined;
-  /** The most units of work that one operation or timer used. */
-  workPeak?: number;
 }
 
 /**
@@ -93,12 +91,11 @@ export function linearizabilityOracle(
         const first = log.get(last + 1);
         if (first !== undefined) log.set(last + 1, { ...first, upgradeTo: appVersion });
       }
-      const { replayed, mistake, version, workPeak } =
+      const { replayed, mistake, version } =
         application === undefined
-          ? { replayed: replayCounter(log), mistake: undefined, version: undefined, workPeak: 0 }
+          ? { replayed: replayCounter(log), mistake: undefined, version: undefined }
           : replayApplication(log, application, bundleOperationsMax, base);
       report.version = version;
-      report.workPeak = workPeak;
       for (const { output } of replayed.values()) {
         if (output === DEFERRED) continue;
         const result = output.startsWith("!") ? output.slice(1) : "ok";
