@@ -121,7 +121,7 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
     await plane.deploy(`narses-ledger deploy kubernetes seven --dir c --image bank:3 ${jobs}`, values);
     for (const name of NEW) await pods.idles(name, "joining");
     const members = [4, 5, 6].map((id) => `--member c/replica-${id}/member.json`).join(" ");
-    await reconfigure(plane, "grow.json", members, [0, 1, 2, 3, 4, 5, 6]);
+    await reconfigure(plane, "grow.json", `${members} --clients open`, [0, 1, 2, 3, 4, 5, 6]);
     await pods.ready([...FOUR, ...NEW], "bank:3");
     await pods.evictable("bank-6", true);
 

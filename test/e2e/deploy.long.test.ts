@@ -30,11 +30,11 @@ async function render(cwd: string, chart: string, ...settings: string[]) {
 
 test("deploy warns if the image could not install narses", async () => {
   const { cwd, narses } = newProject();
-  await narses("init cluster");
+  await narses("init cluster --app app.ts");
   const outputWith = (resolved: string) => {
     const lock = { packages: { "node_modules/narses": { resolved } } };
     writeFileSync(join(cwd, "package-lock.json"), JSON.stringify(lock));
-    return narses("deploy compose out --dir cluster --app app.ts --json");
+    return narses("deploy compose out --dir cluster --app rules --json");
   };
   expect(await outputWith("file:../narses-0.2.0.tgz")).toContain("the image will not build");
   expect(await outputWith("git+file:///source#main")).toContain("the image will not build");
@@ -43,11 +43,11 @@ test("deploy warns if the image could not install narses", async () => {
 
 test("deploy follows a replica.json that was edited on Windows, and refuses paths that a container lacks", async () => {
   const { cwd, narses } = newProject();
-  await narses(`init cluster --name bank --host ${HOSTS}`);
+  await narses(`init cluster --app app.ts --name bank --host ${HOSTS}`);
   const deployWith = (platform: string, settings: object) => {
     const text = `\uFEFF${JSON.stringify({ replica: 0, ...settings })}\r\n`;
     writeFileSync(join(cwd, "cluster/replica-0/replica.json"), text);
-    return narses(`deploy ${platform} ${platform} --dir cluster --app app.ts --json`);
+    return narses(`deploy ${platform} ${platform} --dir cluster --app rules --json`);
   };
   for (const settings of [{ adminTls: { cert: "../a", key: "b" } }, { data: join(cwd, "cluster/replica-0/data") }])
     await expect(deployWith("compose", settings)).rejects.toThrow("the container would not find");
@@ -59,22 +59,22 @@ test("deploy follows a replica.json that was edited on Windows, and refuses path
 describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-apiserver"))("deploy", () => {
   test("systemd-analyze accepts the units without a remark, and docker-compose accepts both kinds of network", async () => {
     const { cwd, narses } = newProject();
-    await narses("init local --name bank");
-    await narses(`init named --name bank --host ${HOSTS}`);
-    await narses("deploy systemd units --dir local --app app.ts --user nobody-else");
+    await narses("init local --app app.ts --name bank");
+    await narses(`init named --app app.ts --name bank --host ${HOSTS}`);
+    await narses("deploy systemd units --dir local --app rules --user nobody-else");
     const units = [0, 1, 2, 3].map((id) => `units/bank-${id}.service`);
     const verifying = new Child("systemd-analyze", ["verify", ...units], { cwd });
     expect([await verifying.exited, verifying.stderr.match(/bank-.*/g)]).toEqual([0, null]);
     expect(readFileSync(join(cwd, "units/bank-2.service"), "utf8")).toContain("50%% of $$HOME's/local/replica-2\"");
 
     const serviceOf = async (directory: string) => {
-      await narses(`deploy compose ${directory}-out --dir ${directory} --app app.ts`);
+      await narses(`deploy compose ${directory}-out --dir ${directory} --app rules`);
       const args = ["--file", join(cwd, `${directory}-out/compose.yaml`), "config", "--format", "json"];
       return JSON.parse(await run("docker-compose", args)).services["bank-2"];
     };
     expect(await serviceOf("local")).toMatchObject({
       network_mode: "host",
-      command: expect.arrayContaining(["/app/app.ts"]),
+      command: expect.arrayContaining(["/app/rules"]),
     });
     expect(await serviceOf("named")).toMatchObject({
       networks: { default: { aliases: ["bank-2.bank"] } },
@@ -84,14 +84,14 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-ap
     const args = ["--file", join(cwd, "named-out/compose.yaml"), "--project-name", "other", "--profile", "client"];
     const images = (await run("docker-compose", [...args, "config", "--images"])).trim().split("\n");
     expect(images.sort()).toEqual([0, 0, 1, 2, 3].map((id) => `other-bank-${id}`));
-    await expect(narses("deploy kubernetes out --dir local --app app.ts")).rejects.toThrow(`--host ${HOSTS}`);
-    await expect(narses("deploy compose local-out --dir named --app app.ts")).rejects.toThrow("FILE_EXISTS");
+    await expect(narses("deploy kubernetes out --dir local --app rules")).rejects.toThrow(`--host ${HOSTS}`);
+    await expect(narses("deploy compose local-out --dir named --app rules")).rejects.toThrow("FILE_EXISTS");
   });
 
   test("kube-apiserver accepts the chart, also with every option", async () => {
     const { cwd, narses } = newProject();
-    await narses(`init cluster --name bank --host ${HOSTS}`);
-    await narses("deploy kubernetes out --dir cluster --app app.ts");
+    await narses(`init cluster --app app.ts --name bank --host ${HOSTS}`);
+    await narses("deploy kubernetes out --dir cluster --app rules");
     const api = await ApiServer.start(`--etcd-servers=http://${(await startServer()).address}`);
     const options = [
       "admin.tlsSecret=tls",

@@ -44,13 +44,14 @@ export async function walk(installed: Project): Promise<void> {
     dev.end();
     expect(await dev.exited).toBe(0);
 
+    project.write("app.ts", rules);
     const [port = 0] = await reservePorts(4);
-    expect(project.run("npx", "narses", "init", "cluster", "--replicas", "4", "--port", String(port))).toMatchObject({
+    expect(project.run("npx", "narses", "init", "cluster", "--app", "app.ts", "--port", String(port))).toMatchObject({
       status: 0,
       said: expect.stringContaining("narses start --home") as string,
     });
     const replica = (id: number): JsonProgram =>
-      start("start", "--home", `cluster/replica-${id}`, "--app", "app.ts", "--log-level", "silent");
+      start("start", "--home", `cluster/replica-${id}`, "--app", "rules", "--log-level", "silent");
     const replicas = [0, 1, 2, 3].map(replica);
     const ready = (told: JsonLine): boolean => told["ready"] === true;
     await Promise.all(replicas.map((each) => each.until(ready)));
@@ -71,7 +72,7 @@ export async function walk(installed: Project): Promise<void> {
       said: expect.stringContaining("valid") as string,
     });
 
-    // The next version of the rules, on one machine: it executes nothing, and says what to do. The old one goes on.
+    // Other code on one machine executes nothing, and the error says what to do. The approved rules go on.
     replicas[3]?.kill();
     await replicas[3]?.exited;
     const current = readFileSync(project.path("app.ts"), "utf8");
@@ -90,7 +91,7 @@ export async function walk(installed: Project): Promise<void> {
     expect(refused).toMatchObject({
       status: 3,
       said: expect.stringMatching(
-        /made by version 1 of the state machine, and this program has version 2: nothing was executed.*start the program that has version 1 again.*--app-version 2/s,
+        /needs version 1 of the rules with the hash .* Pass their folder to --app/s,
       ) as string,
     });
     await replica(3).until(ready);

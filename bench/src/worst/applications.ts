@@ -1,7 +1,7 @@
 /** The most expensive valid requests to the log, the key-value store and the ledger. */
 import { join } from "node:path";
 import { connect, NarsesError, type AppClient } from "narses";
-import { shipped, type Processes } from "./processes.ts";
+import type { Processes } from "./processes.ts";
 import type { RunningSubject, Subject, WorstRequest } from "./subject.ts";
 
 const NARSES = "packages/narses/bin/narses.js";
@@ -95,7 +95,8 @@ function keyValueRequests(client: AppClient, values: number): readonly WorstRequ
 export const KEY_VALUE_STORE: Subject = {
   name: "kv",
   async start(processes, tiny) {
-    await processes.startReplicas(NARSES, [], ["--app", shipped("apps/kv/src/store.ts")]);
+    const app = ["--app", await processes.build(NARSES, "apps/kv/src/store.ts")];
+    await processes.startReplicas(NARSES, app, app);
     return withClients(
       processes,
       (i) => ({ put: "z", value: i }),

@@ -27,6 +27,13 @@ export class Processes {
     return this.#children.filter(hasEnded).length;
   }
 
+  /** Builds an application with the command in `script`, and returns the folder of its rules file. */
+  async build(script: string, source: string): Promise<string> {
+    const rules = join(this.#root, "rules");
+    await promisify(execFile)(process.execPath, [shipped(script), "build", shipped(source), "--out", rules]);
+    return rules;
+  }
+
   /** Creates a cluster with the command in `script`, and starts its replicas. */
   async startReplicas(script: string, initFlags: readonly string[], startFlags: readonly string[] = []): Promise<void> {
     const port = await freePorts(2 * REPLICAS);

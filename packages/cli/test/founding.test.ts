@@ -1,9 +1,9 @@
 /** Founds clusters from member files, and checks that each kind of bad input is refused before anything starts. */
 import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { DEFAULT_PARAMETERS } from "@narses/core";
+import { clientsChoiceOf, DEFAULT_PARAMETERS } from "@narses/core";
 import { fingerprintOf, loadCluster, loadMember } from "@narses/host";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { checkClock } from "../src/doctor/peers.ts";
 import { Site } from "./site.ts";
 
@@ -69,11 +69,48 @@ test("the review lists every difference from the current profile, also a switch 
   await site.expectOutput("member review @a --cluster @all/cluster.json", 0, /sessionsMax=9 .*\n +workMax=0 /);
 });
 
-test("init warns if strangers on the network could use the cluster", async () => {
-  const hosts = "--host a.example,b.example,c.example,d.example";
-  await site.expectOutput(`init @open ${hosts}`, 0, /warning: anybody .* --clients listed/);
-  expect((await site.ok(`init @closed ${hosts} --clients listed`))["warning"]).toBeUndefined();
-  expect((await site.ok("init @local"))["warning"]).toBeUndefined();
+describe("who may use a new cluster", () => {
+  const HOSTS = "--host a.example,b.example,c.example,d.example";
+  async function accessOf(line: string) {
+    const { cluster } = await site.ok(`init ${line}`);
+    const file = await loadCluster(String(cluster));
+    return [clientsChoiceOf(file), file.reads ?? "open"];
+  }
+
+  test("is anybody on loopback, and only listed keys beyond it, unless the founder chooses", async () => {
+    expect(await accessOf("@local")).toEqual(["open", "open"]);
+    expect(await accessOf(`@far ${HOSTS}`)).toEqual(["listed", "listed"]);
+    expect(await accessOf("@mixed --host 127.0.0.1,b.example")).toEqual(["listed", "listed"]);
+    expect(await accessOf(`@open ${HOSTS} --clients open`)).toEqual(["open", "open"]);
+    expect(await site.ok(`init @open ${HOSTS}`)).toMatchObject({ created: false, clients: "open" });
+  });
+
+  test("is each founder, if the parties bring their own keys", async () => {
+    const { adminKey } = await site.ok("member new @far --host far.example");
+    expect(await accessOf("@all --member @a/member.json --member @far/member.json")).toEqual(["listed", "listed"]);
+    expect((await loadCluster(site.path("all/cluster.json"))).clientKeys).toContain(adminKey);
+  });
+
+  test("is decided by `partyOf` beyond loopback, if the application has it", async () => {
+    writeFileSync(site.path("parties.mjs"), 'export const app = { apply: () => 1, partyOf: () => "acme" };');
+    await site.ok("build @parties.mjs --out @rules");
+    expect(await accessOf(`@far ${HOSTS} --app @rules`)).toEqual(["application", "application"]);
+    expect(await accessOf("@local --app @rules")).toEqual(["open", "open"]);
+  });
+
+  test("makes doctor fail if it is anybody on the network, unless the operator says that this is meant", async () => {
+    await site.ok(`init @open --replicas 1 --host a.example --port ${await site.port()} --clients open`);
+    await site.expectOutput("doctor --home @open/replica-0", 3, /failure +access +anybody .* --clients listed/);
+    await site.expectOutput("doctor --home @open/replica-0 --clients open", 0, /ok +access/);
+  });
+});
+
+test("several new replicas neither start nor deploy with code that their cluster file does not name", async () => {
+  await site.expectOutput("init @plain", 0, /names no rules[^]*start --home \S+ --app narses:log/);
+  await site.ok("build @app.mjs --out @rules");
+  for (const app of ["@app.mjs", "@rules"])
+    for (const command of ["start --home @plain/replica-0", "deploy systemd @units --dir @plain"])
+      await site.expectOutput(`${command} --app ${app}`, 3, /names no rules.*init DIR --app/);
 });
 
 test("a stored member file keeps its valid signature", async () => {

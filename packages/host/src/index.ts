@@ -26,7 +26,7 @@ export {
   type ReplicaHome,
 } from "./home/home.ts";
 export { clientKeysOf, loadMember, type MemberFile } from "./home/member-file.ts";
-export { openAccessOf } from "./home/open-access.ts";
+export { addressesBeyondLoopback, openAccessOf } from "./home/open-access.ts";
 export { openFilesLimit, shareOpenFiles } from "./home/open-files.ts";
 export { findHolder, holderOf, type Holder } from "./offline/holder.ts";
 export type { InspectedRecord, LogDamage, LogInspection } from "./offline/log-inspection.ts";

@@ -94,11 +94,10 @@ export class Folder {
     return (await createCluster(this.path(name), { replicas, port })).clusterPath;
   }
 
-  /** Creates the folder `cluster`, and starts its replicas. Returns the path of its file. */
-  async startCluster(app: string, replicas = 1): Promise<string> {
-    const cluster = await this.createCluster("cluster", replicas);
-    const start = (id: number): Child => this.command(`narses start --home cluster/replica-${id} --app ${app}`);
-    await Promise.all(Array.from({ length: replicas }, (_, id) => start(id).printed(/^ready/m)));
+  /** Creates the folder `cluster`, and starts its one replica. Returns the path of its file. */
+  async startCluster(app: string): Promise<string> {
+    const cluster = await this.createCluster("cluster");
+    await this.command(`narses start --home cluster/replica-0 --app ${app}`).printed(/^ready/m);
     return cluster;
   }
 

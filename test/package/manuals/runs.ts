@@ -87,7 +87,16 @@ export const auction: Run = async (folder, file) => {
 };
 
 export const replacement: Run = async (folder, file) => {
-  await folder.startCluster("examples/auction/app.ts", 4);
+  // The example's replica runs the plain application, so the others must run it too.
+  await folder.createCluster("cluster", 4);
+  folder.write(
+    "replicas.mjs",
+    `import { silentLogger, startReplica } from "narses";
+    import { app } from "./examples/auction/app.js";
+    for (const id of [0, 1, 2, 3]) await startReplica({ home: "cluster/replica-" + id, app, logger: silentLogger });
+    console.log("ready");`,
+  );
+  await folder.node("replicas.mjs").printed(/^ready/m);
   await eventually(async () =>
     expect(await outputOf(folder.command("narses status --dir cluster"))).toContain("all replicas answer"),
   );

@@ -80,11 +80,12 @@ function withMembers(replicas: readonly ReplicaInfo[], joining: Required<Goal>["
 
 /**
  * Only readers get results, so admitting all clients would let no new client connect while reading stays listed. A
- * cluster that stops admitting by party lets those read who may submit, because it may have no `mayRead`.
+ * cluster that stops admitting by party lets those read who may submit, because it may have no `mayRead`. A cluster
+ * that begins to list its clients does the same, unless it already restricts reading.
  */
 function readsOf(current: ClusterConfig["reads"], byParty: boolean, { reads, clients }: Goal): ClusterConfig["reads"] {
   if (reads !== undefined) return reads === "open" ? undefined : reads;
-  if (clients === "application" || (byParty && clients === "listed")) return clients;
+  if (clients === "application" || (clients === "listed" && (byParty || current === undefined))) return clients;
   return clients === "open" && (current === "listed" || byParty) ? undefined : current;
 }
 

@@ -8,6 +8,7 @@ import { refuseUnknown, taskOf, type ChangeOptions } from "../options.ts";
 import { historyOf, type Difference } from "../upgrade/differences.ts";
 import { withUpgrade } from "../upgrade/goal.ts";
 import { observedWarnings, statedWarnings } from "../upgrade/warnings.ts";
+import { requireAccessChoice } from "./access-choice.ts";
 import { refuseOldPrograms } from "./program-check.ts";
 import { GOAL_FIELDS, nextConfig, type Goal } from "./next-config.ts";
 import { openSteps, refuseInvalidSteps } from "./open-steps.ts";
@@ -71,6 +72,7 @@ export async function planChange(
   const { goal: whole, kept } = withUpgrade(historyOf(epochs), goal);
   const last = nextConfig(cluster, whole);
   parseCluster(JSON.parse(configTextOf(last)), "the next configuration");
+  requireAccessChoice(cluster, last, goal);
   const route = routeTo(cluster, last, checkQuorum(reports, cluster, cluster, without).missing);
   const plan = stepsAlong(epochs, route, lifetimeMs);
   const steps = openSteps(plan, epochs);

@@ -1,5 +1,5 @@
 /** `doctor` checks a machine and a replica's home. */
-import type { Command } from "commander";
+import { Option, type Command } from "commander";
 import type { Runner } from "../context.ts";
 import type { DoctorFlags } from "../doctor/run.ts";
 import { examples, integerOption } from "../options.ts";
@@ -17,6 +17,7 @@ export function registerDoctor(program: Command, runner: Runner, product: Produc
     .description("check this machine, a replica's home, its peers and its clock; a failure gives exit status 3")
     .option("--home <DIR>", "home directory of the replica; without it, only the machine is checked")
     .option("--passphrase-file <FILE>", "file with the passphrase of replica.key, if it is encrypted")
+    .addOption(new Option("--clients <WHO>", "accept a cluster that is open to the whole network").choices(["open"]))
     .option("--timeout <SECONDS>", "how long to wait for a peer", integerOption(1, 600), 5);
   examples(addAppOption(command, product, false), [
     `${name} doctor`,

@@ -1,21 +1,15 @@
 /** `init`: keys, cluster file and a home directory for each replica. */
 import { readFileSync } from "node:fs";
 import { Option, type Command } from "commander";
-import {
-  approvalOf,
-  CLIENTS_CHOICES,
-  READS_CHOICES,
-  REPLICAS_MAX,
-  type ClusterConfig,
-  type EngineName,
-} from "@narses/core";
+import { CLIENTS_CHOICES, READS_CHOICES, REPLICAS_MAX, type ClusterConfig, type EngineName } from "@narses/core";
 import type { CreateClusterOptions } from "@narses/host";
 import { parseExactJson } from "@narses/gateway";
 import { CommandError, EXIT } from "../failure.ts";
 import { reportInit } from "../founding/report.ts";
+import { BUILT_IN_APP, foundingRules } from "../founding/rules.ts";
 import { examples, hostList, integerOption, list, readPassphrase } from "../options.ts";
 import { settingsOf } from "../parameter-settings.ts";
-import { appExample, appOf, type AppFlags, type Product } from "../product.ts";
+import { appExample, type AppFlags, type Product } from "../product.ts";
 import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
 /** The values of the options that `addInitOptions` adds. */
@@ -33,7 +27,7 @@ export interface InitFlags {
 }
 
 interface OwnFlags extends InitFlags, AppFlags {
-  readonly clients: (typeof CLIENTS_CHOICES)[number];
+  readonly clients?: (typeof CLIENTS_CHOICES)[number];
   readonly reads?: (typeof READS_CHOICES)[number];
   readonly genesis?: string;
 }
@@ -65,8 +59,8 @@ interface Made {
 interface Wording {
   readonly machines: readonly string[];
   readonly name: string;
-  /** The value of `--app` in the suggested commands. */
-  readonly app: string;
+  /** The value of `--app` in the suggested commands. A program with its own state machine has none. */
+  readonly app: string | undefined;
   readonly tolerance: string;
   /** The file with the passphrase of all keys. Every suggested command needs it. */
   readonly passphraseFile: string | undefined;
@@ -78,7 +72,9 @@ function explain(
 ): string {
   const hasManyHosts = machines.length > 1;
   const unlock = passphraseFile === undefined ? "" : ` --passphrase-file ${passphraseFile}`;
-  const start = (home: string): string => `${name} start --home ${home} --app ${app}${unlock}`;
+  const start = (home: string): string =>
+    `${name} start --home ${home}${app === undefined ? "" : ` --app ${app}`}${unlock}`;
+  const rules = app === undefined || app === BUILT_IN_APP ? "" : ` ${app}`;
   const at = (i: number): string =>
     (cluster.replicas[i]?.addresses[0] ?? "")
       .split("/")
@@ -91,10 +87,13 @@ function explain(
     "  admin.key       key of the first client: keep it secret",
     ...homes.map((_, i) => `  replica-${i}/      home of replica ${i}, reached at ${at(i)}; holds its secret key`),
     "",
+    ...(app === BUILT_IN_APP
+      ? ["This cluster names no rules. For an application of your own, create a cluster with --app app.ts instead."]
+      : []),
     `${tolerance} Next:`,
     ...(hasManyHosts
       ? homes.flatMap((home, i) => [
-          `  scp -r ${home} ${(machines[i] ?? "").replace(/:\d+$/, "")}:      # and there: ${start(`replica-${i}`)}`,
+          `  scp -r ${home}${rules} ${(machines[i] ?? "").replace(/:\d+$/, "")}:      # and there: ${start(`replica-${i}`)}`,
         ])
       : homes.map((home) => `  ${start(home)} &`)),
     `  ${name} submit '{"type": "add", "amount": 5}' --dir ${directory}${unlock}`,
@@ -129,11 +128,11 @@ async function init(context: CommandContext, args: Args, flags: OwnFlags, produc
   const directory = argument(args, 0);
   const { host, clients, reads, genesis } = flags;
   const { createCluster } = await import("@narses/host");
-  const app = flags.app === undefined ? undefined : await appOf(product, flags);
+  const rules = product.loadApp === undefined ? await foundingRules(context.output, flags.app) : undefined;
   const made = await createCluster(directory, {
     ...(await readInitOptions(flags)),
-    ...(app !== undefined && approvalOf(app)),
-    clients,
+    ...(rules?.app !== undefined && { app: rules.app }),
+    ...(clients !== undefined && { clients }),
     reads,
     ...(genesis !== undefined && { genesis: readGenesis(genesis) }),
   });
@@ -151,13 +150,16 @@ async function init(context: CommandContext, args: Args, flags: OwnFlags, produc
   const wording = {
     machines: host ?? [],
     name: product.name,
-    app: flags.app ?? "app.ts",
+    app: rules?.path,
     tolerance: toleranceOf(cluster),
     passphraseFile: flags.passphraseFile,
   };
   return reportInit(context, product, made, { value, text: explain({ directory, cluster, homes, created }, wording) });
 }
 
+const CLIENTS =
+  "who may submit: any key, listed keys, or those with a party from the state machine's `partyOf` " +
+  "(default: open on loopback; otherwise application if --app has `partyOf`, and else listed)";
 const READS =
   "who may read; with `application`, the state machine's `mayRead` decides (default: the same as --clients)";
 const ENGINES =
@@ -213,30 +215,23 @@ export function registerInit(program: Command, runner: Runner, product: Product)
       "create a cluster file, keys, and a home directory for each replica; repeating the command changes nothing",
     );
   addInitOptions(command)
-    .addOption(
-      new Option(
-        "--clients <WHO>",
-        "who may submit: any key, listed keys, or those with a party from the state machine's `partyOf`",
-      )
-        .choices(CLIENTS_CHOICES)
-        .default("open"),
-    )
+    .addOption(new Option("--clients <WHO>", CLIENTS).choices(CLIENTS_CHOICES))
     .addOption(new Option("--reads <WHO>", READS).choices(READS_CHOICES))
     .option("--genesis <FILE>", "JSON file whose content is passed to the state machine's `genesis`");
   if (product.loadApp === undefined)
     command.option(
-      "--app <DIR>",
-      "folder of `narses build`; the cluster starts on its newest rules file, and on no other",
+      "--app <FILE>",
+      "folder of `narses build`, or a module to build into ./rules; the cluster starts on that rules file, and on no other",
     );
   runner.run(
     examples(
       command,
       [
-        appExample(product),
+        "",
         " --host a.example,b.example,c.example,d.example",
         " --engine raft --replicas 3",
-        " --clients listed --member a.json --member b.json --member c.json --member d.json",
-      ].map((flags) => `${name} init ${directory}${flags}`),
+        " --member a.json --member b.json --member c.json --member d.json",
+      ].map((flags) => `${name} init ${directory}${appExample(product)}${flags}`),
     ),
     (context, args, flags: OwnFlags) => init(context, args, flags, product),
   );

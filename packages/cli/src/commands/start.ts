@@ -6,6 +6,7 @@ import type { ReplicaOptions, RunningReplica } from "@narses/host";
 import type { ReplicaStatus } from "@narses/runtime";
 import { untilCaughtUp } from "../cluster/catch-up.ts";
 import { EXIT, usage, type Exit } from "../failure.ts";
+import { refuseUncheckedCode } from "../founding/rules.ts";
 import { examples, integerOption, readPassphrase } from "../options.ts";
 import { requireHome } from "../locations.ts";
 import { pause, repairOf } from "../pod-repair.ts";
@@ -97,10 +98,10 @@ async function start(context: CommandContext, flags: StartFlags, product: Produc
   // Source maps make stack traces in the log point to the application's own files.
   if (product.loadApp === undefined) process.setSourceMapsEnabled(true);
   const passphrase = readPassphrase(flags.passphraseFile);
-  const [{ createPinoLogger, idleAsRetired, openLogDestination, startReplica, tuneProcess }, app] = await Promise.all([
-    import("@narses/host"),
-    appOf(product, flags),
-  ]);
+  const [host, app] = await Promise.all([import("@narses/host"), appOf(product, flags)]);
+  const { createPinoLogger, idleAsRetired, loadHomeFiles, openLogDestination, startReplica, tuneProcess } = host;
+  if (flags.app !== undefined && flags.rejoin !== true)
+    refuseUncheckedCode(await loadHomeFiles(flags.home), flags, product);
   assert(app !== undefined, "a program has a state machine or takes --app");
   if (flags.replay !== undefined) {
     const { replayHome } = await import("../chain/replay-home.ts");

@@ -8,6 +8,7 @@ import type { Command } from "commander";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, usage } from "../failure.ts";
 import { homesIn } from "../locations.ts";
+import { refuseUncheckedCode } from "../founding/rules.ts";
 import { appOf } from "../product.ts";
 import { plural } from "../table.ts";
 import { composeFiles } from "./compose.ts";
@@ -85,9 +86,10 @@ export async function deploy(
   const homes = await readHomes(flags.dir);
   for (const home of homes) requireOwnFiles(home, homes, platform);
   const app = await appOf(product, flags);
-  for (const { epochs } of homes) {
-    const { cluster } = epochs.current;
+  for (const home of homes) {
+    const { cluster } = home.epochs.current;
     if (app !== undefined && cluster.appHash !== undefined) checkRulesFile(app, cluster);
+    refuseUncheckedCode(home, flags, product);
   }
   if (homes.some(({ keyPath }) => isEncrypted(keyPath)) && flags.passphraseFile === undefined)
     throw usage("the keys are encrypted, so the replicas need --passphrase-file to start", "passphrase-file");

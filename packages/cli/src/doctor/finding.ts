@@ -1,7 +1,7 @@
 /** Defines the result of one check of `doctor`. */
 import { failureOf } from "../failure.ts";
 
-/** A "failure" keeps a replica from starting or from working. A "warning" does not. */
+/** A "failure" keeps a replica from starting, or from working safely. A "warning" does not. */
 export type Level = "ok" | "warning" | "failure";
 
 export interface Finding {

@@ -1,17 +1,9 @@
-/** Checks a replica's home: its keys, its ports, its certificate, and who may use its cluster. */
+/** Checks a replica's home: its keys, its ports and its certificate. */
 import { once } from "node:events";
 import { readdirSync, statSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import {
-  checkProtection,
-  expiryOf,
-  holderOf,
-  openAccessOf,
-  readCertificate,
-  userOf,
-  type HomeFiles,
-} from "@narses/host";
+import { checkProtection, expiryOf, holderOf, readCertificate, userOf, type HomeFiles } from "@narses/host";
 import { attempt, finding, type Finding } from "./finding.ts";
 
 const EXPIRES_SOON_MS = 14 * 86_400_000;
@@ -72,18 +64,8 @@ function checkAdmin({ adminTls: tls, adminTokenFile: tokenFile }: HomeFiles): Fi
     : finding("admin TLS", "ok", text);
 }
 
-function checkAccess({ cluster, listen }: HomeFiles): Finding {
-  const warning = openAccessOf(cluster, listen);
-  return finding(
-    "access",
-    warning === undefined ? "ok" : "warning",
-    warning ?? "strangers on the network cannot use the cluster",
-  );
-}
-
 export const checkHome = async (home: HomeFiles): Promise<readonly Finding[]> => [
   await attempt("key files", () => checkPermissions(home)),
   await attempt("ports", () => checkPorts(home)),
   await attempt("admin TLS", () => checkAdmin(home)),
-  checkAccess(home),
 ];

@@ -6,6 +6,7 @@ import { EXIT, failureOf, type Exit } from "../failure.ts";
 import { readPassphrase } from "../options.ts";
 import { appOf, type AppFlags, type Product } from "../product.ts";
 import { plural } from "../table.ts";
+import { checkCluster } from "./cluster.ts";
 import { attempt, finding, type Finding } from "./finding.ts";
 import { checkHome } from "./home.ts";
 import { checkMachine } from "./machine.ts";
@@ -15,6 +16,7 @@ export interface DoctorFlags extends AppFlags {
   readonly home?: string;
   readonly passphraseFile?: string;
   readonly timeout: number;
+  readonly clients?: "open";
 }
 
 const COLOURS = { ok: "green", warning: "yellow", failure: "red" } as const;
@@ -64,7 +66,10 @@ export async function doctor(context: CommandContext, flags: DoctorFlags, produc
         return finding("application", "ok", `${flags.app} loads`);
       }),
     );
-  if (home !== undefined) findings.push(...(await checkReplica(context, home, flags, app)));
+  if (home !== undefined) {
+    findings.push(...(await checkReplica(context, home, flags, app)));
+    findings.push(...checkCluster(home, product, flags.clients === "open"));
+  }
   const [failures = 0, warnings = 0] = ["failure", "warning"].map(
     (wanted) => findings.filter(({ level }) => level === wanted).length,
   );

@@ -31,6 +31,14 @@ export function toleranceOf({ engine, f, replicas: { length: n } }: ClusterConfi
   );
 }
 
+const ACCESS: Readonly<Record<ReturnType<typeof clientsChoiceOf>, string>> = {
+  open: "Any key that reaches a replica may use this cluster.",
+  listed: "Only listed keys may use this cluster. `cluster plan FILE --admit KEY` lists another one.",
+  application: "Only the keys to which the application gives a party may use this cluster.",
+};
+
+export const accessOf = (cluster: ClusterConfig): string => ACCESS[clientsChoiceOf(cluster)];
+
 function genesisLines({ genesis }: ClusterConfig): readonly string[] {
   const text = JSON.stringify(genesis, undefined, 2);
   const rest =

@@ -20,6 +20,7 @@ import { hasher } from "@narses/crypto";
 import { lockDataDirectory, openSnapshotFile } from "@narses/storage";
 import { blockHash } from "@narses/wire";
 import { createCluster, type CreateClusterOptions, type CreatedCluster } from "../home/create-cluster.ts";
+import { addressesBeyondLoopback } from "../home/open-access.ts";
 import { loadCluster } from "../home/cluster-file.ts";
 import { loadHomeFiles } from "../home/home.ts";
 import { beginApproval } from "../recovery/approval.ts";
@@ -124,13 +125,16 @@ export async function createSuccessor(
     layout.members?.length ??
     layout.replicas ??
     (layout.hosts === undefined || layout.hosts.length < 2 ? old.replicas.length : layout.hosts.length);
+  // Such a cluster was never open to the network, so a successor on other machines gets the default of a new one.
+  const isOpenOnLoopback =
+    old.clients === "open" && old.reads === undefined && addressesBeyondLoopback(old.replicas).length === 0;
   const made = await createCluster(directory, {
     name: old.name,
     ...(replicas === old.replicas.length && { f: old.f }),
     ...layout,
     ...(layout.members === undefined && { replicas }),
     ...(old.engine !== undefined && { engine: old.engine }),
-    clients: old.clients,
+    ...(!isOpenOnLoopback && { clients: old.clients }),
     clientKeys: old.clientKeys,
     admins: old.admins,
     ...(old.appVersion !== undefined && { appVersion: old.appVersion }),

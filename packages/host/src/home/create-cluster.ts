@@ -6,6 +6,7 @@ import { basename, join, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
   approvalOf,
+  clientsChoiceOf,
   faultsTolerated,
   isEngineName,
   NarsesError,
@@ -25,6 +26,7 @@ import { foreignFileIn } from "./foreign-files.ts";
 import { checkMembers, clientKeysOf, type MemberFile } from "./member-file.ts";
 import { keyAt } from "./new-key.ts";
 import { isNewerDefault, newParameters } from "./new-parameters.ts";
+import { defaultClients } from "./open-access.ts";
 import { warnOfUnknownOptions } from "./unknown-options.ts";
 
 /** The options of `createCluster`. */
@@ -62,9 +64,10 @@ export interface CreateClusterOptions {
    */
   readonly genesis?: unknown;
   /**
-   * Which keys may submit operations. With "open", the default, any key may submit and the application decides. With
-   * "listed", only the admin's key and `clientKeys` may. With "application", only the keys to which `partyOf` of the
-   * state machine gives a party may submit and read.
+   * Which keys may submit operations. With "open", any key may submit and the application decides. With "listed", only
+   * the admin's key and `clientKeys` may. With "application", only the keys to which `partyOf` of the state machine
+   * gives a party may submit and read. The default is "open" if all addresses are on loopback. Otherwise it is
+   * "application" if `app` has `partyOf`, and "listed" if it has not.
    */
   readonly clients?: "open" | "listed" | "application";
   /**
@@ -84,10 +87,7 @@ export interface CreateClusterOptions {
   readonly appVersion?: number;
   /** The hash of the rules file of `appVersion`, for a founder who does not pass `app`. */
   readonly appHash?: string;
-  /**
-   * The parameters that differ from the current profile, or from that of the release which the environment variable
-   * `NARSES_PROFILE` names. `orderedKeys` and `stateBits` cannot be changed later.
-   */
+  /** The parameters that differ from their defaults. `orderedKeys` and `stateBits` cannot be changed later. */
   readonly parameters?: Partial<Parameters>;
   /** Encrypts every key file with this passphrase. */
   readonly passphrase?: string;
@@ -234,11 +234,11 @@ function configOf(
   directory: string,
   options: CreateClusterOptions,
   admin: string,
-  replicas: readonly unknown[],
+  replicas: readonly { readonly addresses: readonly string[] }[],
 ): ClusterConfig {
   const {
     genesis = null,
-    clients = "open",
+    clients = defaultClients(replicas, options.app),
     clientKeys = [],
     name = basename(resolve(directory)) || "cluster",
     engine,
@@ -276,6 +276,7 @@ function asCreated(found: ClusterConfig, { app, ...options }: CreateClusterOptio
     // The replicas check the files that they need.
     ...(hasLaterRules ? { appVersion, appHash } : app && { app }),
     ...options,
+    clients: options.clients ?? clientsChoiceOf(found),
     // Earlier releases made clusters with the classic view change and its smaller window.
     parameters: { compactViewChange: found.parameters.compactViewChange === true, ...options.parameters },
   };
@@ -332,10 +333,14 @@ async function assemble(
     throw invalid(problem, { field: clash });
   }
   const [{ adminKey }] = checkMembers(members);
-  const { genesis, clients, reads = clients, clientKeys = [] } = options;
+  const clusterPath = join(directory, "cluster.json");
+  const found = existsSync(clusterPath) ? await loadCluster(clusterPath) : undefined;
+  const { clients = found === undefined ? defaultClients(members, options.app) : clientsChoiceOf(found) } = options;
+  const { genesis, reads = clients, clientKeys = [] } = options;
   const ownKeys = clients === "listed" || reads === "listed" ? members.flatMap(clientKeysOf) : [];
   const completed = {
     ...options,
+    clients,
     clientKeys: [...clientKeys, ...ownKeys],
     genesis: typeof genesis === "function" ? (genesis as (...given: unknown[]) => unknown)(adminKey, members) : genesis,
   };
@@ -345,16 +350,14 @@ async function assemble(
     networkKey,
     addresses,
   }));
-  const clusterPath = join(directory, "cluster.json");
   const paths = { clusterPath, homes: [], adminKeyPath: "", adminPublicKey: adminKey };
-  if (!existsSync(clusterPath)) {
+  if (found === undefined) {
     const cluster = configOf(directory, completed, adminKey, replicas);
     makeSyncedDirectory(directory);
     extras.write(cluster);
     replaceFile(clusterPath, json(cluster));
     return { cluster, ...paths, created: true };
   }
-  const found = await loadCluster(clusterPath);
   const wanted = configOf(directory, asCreated(found, completed), adminKey, replicas);
   const keysOf = (of: ClusterConfig): string => of.replicas.map(({ publicKey }) => publicKey).join();
   const differing = keysOf(found) === keysOf(wanted) ? differences(found, wanted, options) : ["it has other members"];

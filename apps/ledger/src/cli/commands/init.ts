@@ -29,7 +29,7 @@ import { addGrantOptions, collect, needOfSixthRules, partyOf, withGrants, type G
 import { ALL_LEDGERS, NEW_LEDGERS, PRODUCT } from "../product.ts";
 
 interface Flags extends InitFlags, GrantFlags {
-  readonly clients: "open" | "listed" | "application";
+  readonly clients?: "open" | "listed" | "application";
   readonly reads?: (typeof READS_CHOICES)[number];
   readonly asset?: readonly string[];
   readonly approvals?: number;
@@ -180,7 +180,7 @@ async function init(context: CommandContext, args: readonly (string | undefined)
     ...(await readInitOptions(flags)),
     ...(asset !== undefined && { asset }),
     ...(approvals !== undefined && { approvals }),
-    clients,
+    ...(clients !== undefined && { clients }),
     reads,
     grant,
     quotaAccounts,
@@ -192,6 +192,9 @@ async function init(context: CommandContext, args: readonly (string | undefined)
   return reportInit(context, PRODUCT, made, { value, text: explain(directory, made, flags) });
 }
 
+const CLIENTS =
+  "who may submit: any key, listed keys only, or the ledger's members and managers " +
+  "(default: open on loopback, and otherwise listed)";
 const READS = `who may read; "application" allows only the ledger's members (default: the same as --clients)`;
 
 export function addInit(command: Command, runner: Runner): void {
@@ -205,11 +208,7 @@ export function addInit(command: Command, runner: Runner): void {
       "version of the ledger's rules; 6 is recommended " + "(default: the oldest that the other options allow)",
       integerOption(4, RULES),
     )
-    .addOption(
-      new Option("--clients <WHO>", "who may submit: any key, listed keys only, or the ledger's members and managers")
-        .choices(["open", "listed", "application"])
-        .default("open"),
-    )
+    .addOption(new Option("--clients <WHO>", CLIENTS).choices(["open", "listed", "application"]))
     .addOption(new Option("--reads <WHO>", READS).choices(READS_CHOICES))
     .option(
       "--asset <CODE:DECIMALS>",
