@@ -33,6 +33,7 @@ export { openConnection, withConnection, type Connection, type Opening } from ".
 export { readCluster, requireHome } from "./locations.ts";
 export {
   collectReports,
+  confirmedNotices,
   replicaState,
   whyUnanswered,
   type ReplicaReport,

@@ -5,6 +5,7 @@
 import type { AppClient, Client } from "@narses/client";
 import type { ClusterConfig, StateMachine } from "@narses/core";
 import type { Command } from "commander";
+import type { ClientFlags } from "./options.ts";
 
 /** Tells the generic commands, such as `registerStart`, about the program and its state machine. */
 export interface Product {
@@ -36,6 +37,13 @@ export interface Product {
     next: ClusterConfig,
     client?: AppClient,
   ) => Promise<readonly string[]>;
+  /** Adds the program's own checks to `doctor --home`. The flags name the home, and the key of its replica. */
+  readonly checkHome?: (
+    flags: ClientFlags & { readonly dir: string },
+    signal: AbortSignal,
+  ) => Promise<
+    readonly { readonly check: string; readonly level: "ok" | "warning" | "failure"; readonly text: string }[]
+  >;
   /**
    * Checks a restored state, and returns its findings as names and values for display.
    * @throws when the state is inconsistent.

@@ -7,6 +7,7 @@ import { isForeignSession } from "./sessions.ts";
 import type { Work } from "./work.ts";
 
 export const TERMS: GrantTerms = {
+  ownPrefixOf: (party) => `${party}/`,
   rights: { queries: "create, change and delete all prepared queries" },
   remaining: "take any free name for a node, and register an instance of any service on its own nodes",
   repair: {

@@ -49,21 +49,21 @@ function workplace() {
   return { at, attempt, run, start, makeMembers, read, write };
 }
 
-test("founders are warned without grants, and refuse grants that give their place to another key", async () => {
+test("founders refuse a cluster file without grants, and one that gives their place to another key", async () => {
   const { run, makeMembers, read, write } = workplace();
   await makeMembers();
-  expect(await run(`init @open ${MEMBERS}`)).toContain("warning: the cluster has no grants");
-  expect(await run("member review @b --cluster @open/cluster.json")).toContain("warning: the cluster has no grants");
   expect(await run("init @own")).not.toContain("warning");
   expect(await run("init @wrong --grant a=a/", 2)).toContain("--member");
   for (const flag of ["--grant e=e/", "--grant a=", "--right a=users"]) await run(`init @wrong ${MEMBERS} ${flag}`, 2);
-  expect(await run(`init @good ${MEMBERS} --grant b=b/ --right a=queries`)).not.toContain("no grants");
+  expect(await run(`init @good ${MEMBERS} --right a=queries`)).toContain('b can write under "b/"');
   expect(await run("member review @b --cluster @good/cluster.json")).toContain(
     "warning: a can create, change and delete",
   );
   const cluster = read("good/cluster.json");
   write("old.json", { ...cluster, appVersion: undefined });
   expect(await run("member review @b --cluster @old.json", 3)).toContain("rules that ignore them");
+  write("open.json", { ...cluster, genesis: { ...cluster.genesis, parties: undefined } });
+  expect(await run("member review @b --cluster @open.json", 3)).toContain("has no grants");
   cluster.genesis.parties[1].keys.push(cluster.genesis.parties[0].keys.pop());
   write("forged.json", cluster);
   expect(await run("member review @b --cluster @forged.json", 3)).toContain("exactly your keys");
@@ -72,7 +72,7 @@ test("founders are warned without grants, and refuse grants that give their plac
 test("a gateway gets Consul's permission error until two of four parties have granted the prefix", async () => {
   const { at, attempt, run, start, makeMembers } = workplace();
   await makeMembers();
-  const { fingerprint } = JSON.parse(await run(`init @founding ${MEMBERS} --grant a=a/ --json`));
+  const { fingerprint } = JSON.parse((await attempt(`init @founding ${MEMBERS} --json`)).result);
   for (const name of NAMES)
     await run(`member join @${name} --cluster @founding/cluster.json --fingerprint ${fingerprint}`);
   await Promise.all(NAMES.map(start));
@@ -114,7 +114,7 @@ test("a cluster with the rules of release 0.3 is told to upgrade, and switches g
   await run("cluster plan @rules.json --upgrade --dir @old");
   await run("cluster sign @rules.json --home @old/replica-0");
   await run("cluster apply @rules.json --dir @old");
-  await run("grants plan @grants.json --dir @old");
+  await run("grants plan @grants.json --quota-bytes 99999 --dir @old");
   write("grants.json", {
     ...read("grants.json"),
     parties: [{ name: "a", keys: cluster.clientKeys, prefixes: ["a/"], rights: [] }],

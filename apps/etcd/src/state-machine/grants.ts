@@ -15,6 +15,8 @@ import { headOf, LIVE } from "./records.ts";
 import { isSingle, rangeOf } from "./spans.ts";
 
 export const TERMS: GrantTerms = {
+  ownPrefixOf: (party) => `/${party}/`,
+  neededRight: "compact",
   hasLifetimes: true,
   rights: {
     users: "manage users and roles, and so lock out the clients of every gateway",

@@ -3,18 +3,8 @@ import { join } from "node:path";
 import { loadCluster, loadKeyFile } from "narses";
 import { expect, test } from "vitest";
 import { durationOption, retentionOf, urlsOption } from "../../src/cli/options.ts";
-import { runCommandLine } from "../../src/cli/program.ts";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
-import type { Ended } from "../../../../test/support/processes.ts";
-import { ANY_PORT } from "./program.ts";
-
-async function runHere(...args: readonly string[]): Promise<Ended> {
-  const printed = { stdout: "", stderr: "" };
-  const stdout = { write: (text: string) => (printed.stdout += text) };
-  const stderr = { write: (text: string) => (printed.stderr += text) };
-  const status = await runCommandLine(args, { stdout, stderr, env: {}, signal: new AbortController().signal });
-  return { status, ...printed };
-}
+import { ANY_PORT, runHere } from "./program.ts";
 
 test("durations and URLs are written as in etcd", () => {
   expect(["250ms", "1.5s", "1h2m3s"].map(durationOption)).toEqual([250, 1_500, 3_723_000]);

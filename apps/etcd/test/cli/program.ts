@@ -1,7 +1,8 @@
-/** Runs `narses-etcd` as a process, and talks to it over the JSON gateway. */
+/** Runs `narses-etcd` as a process or in this one, and talks to it over the JSON gateway. */
 import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
 import { Child, type Ended } from "../../../../test/support/processes.ts";
+import { runCommandLine } from "../../src/cli/program.ts";
 
 const SCRIPT = fileURLToPath(new URL("../../bin/narses-etcd.js", import.meta.url));
 const READY = /^ready (\S+)/m;
@@ -30,6 +31,15 @@ export function launch(args: readonly string[], env: NodeJS.ProcessEnv = process
 }
 
 export const run = (...args: readonly string[]): Promise<Ended> => launch(args).ended;
+
+/** Runs a command in the test's own process. */
+export async function runHere(...args: readonly string[]): Promise<Ended> {
+  const printed = { stdout: "", stderr: "" };
+  const stdout = { write: (text: string) => (printed.stdout += text) };
+  const stderr = { write: (text: string) => (printed.stderr += text) };
+  const status = await runCommandLine(args, { stdout, stderr, env: {}, signal: new AbortController().signal });
+  return { status, ...printed };
+}
 
 export async function post(url: string, route: string, body: object = {}): Promise<Record<string, unknown>> {
   const response = await fetch(`${url}/v3/${route}`, { method: "POST", body: JSON.stringify(body) });

@@ -25,16 +25,20 @@ export async function newCluster(layout: { replicas: number; engine?: "raft" } =
       onTestFinished(() => replica.stop());
       return replica;
     },
-    /** The service is told that it listens on `host`, but the port is always on loopback. */
-    async startGateway(index = 0, flags = {}, host = "127.0.0.1") {
-      const real = await openListener({ address: { host: "127.0.0.1", port: 0 }, tls: {}, logger });
-      onTestFinished(() => real.close());
-      const { port } = real.address;
-      const listener = { ...real, address: { host, port } };
-      const [home, { signal }] = [join(directory, `gateway-${index}`), new AbortController()];
-      const gateway = await startServiceGateway(ETCD, { home, listener, flags, logger, signal });
-      onTestFinished(() => gateway.stop());
-      return Object.assign(new EtcdClient(`127.0.0.1:${port}`), { port });
-    },
+    startGateway: (index = 0, flags = {}, host = "127.0.0.1") =>
+      startGatewayIn(join(directory, `gateway-${index}`), flags, host),
   };
+}
+
+/** The service is told that it listens on `host`, but the port is always on loopback. */
+export async function startGatewayIn(home: string, flags = {}, host = "127.0.0.1") {
+  const logger = silentLogger;
+  const real = await openListener({ address: { host: "127.0.0.1", port: 0 }, tls: {}, logger });
+  onTestFinished(() => real.close());
+  const { port } = real.address;
+  const listener = { ...real, address: { host, port } };
+  const { signal } = new AbortController();
+  const gateway = await startServiceGateway(ETCD, { home, listener, flags, logger, signal });
+  onTestFinished(() => gateway.stop());
+  return Object.assign(new EtcdClient(`127.0.0.1:${port}`), { port });
 }

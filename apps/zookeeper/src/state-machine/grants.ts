@@ -6,6 +6,7 @@ import type { Create } from "./operations.ts";
 import { PERMISSION } from "./vocabulary.ts";
 
 export const TERMS: GrantTerms = {
+  ownPrefixOf: (party) => `/${party}`,
   hasPaths: true,
   rights: { import: "import any nodes while the tree is unused" },
   repair: {

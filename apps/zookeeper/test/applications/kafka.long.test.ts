@@ -7,10 +7,11 @@ import { hasPrograms } from "../../../../test/support/programs.ts";
 import { reservePorts } from "../../../../test/support/ports.ts";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { Child } from "../../../../test/support/processes.ts";
+import { startTwoParties } from "../../../../test/support/services/two-parties.ts";
 import { eventually } from "../../../../test/support/wait.ts";
 import { create, getData, SYNC } from "../support/calls.ts";
 import { Client } from "../support/client.ts";
-import { IS_FULL, LEAN_JAVA, startCluster, startDev, writeProperties } from "../support/servers.ts";
+import { IS_FULL, LEAN_JAVA, SCRIPT, startCluster, writeProperties } from "../support/servers.ts";
 import { cuttingProxy } from "./cutting-proxy.ts";
 
 const USER = fileURLToPath(new URL("KafkaUser.java", import.meta.url));
@@ -74,8 +75,8 @@ async function failOver(zooKeeperPorts: readonly number[], faults: Faults = {}):
 }
 
 test.skipIf(!hasKafka)("Kafka keeps its records while its controller fails over", async () => {
-  const port = await startDev();
-  await failOver([port, port]);
+  const gateways = await startTwoParties(SCRIPT, ["/kafka"]);
+  await failOver(gateways.map((address) => Number(address.split(":")[1])));
 });
 
 test.runIf(hasKafka && IS_FULL)(

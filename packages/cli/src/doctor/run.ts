@@ -69,6 +69,8 @@ export async function doctor(context: CommandContext, flags: DoctorFlags, produc
   if (home !== undefined) {
     findings.push(...(await checkReplica(context, home, flags, app)));
     findings.push(...checkCluster(home, product, flags.clients === "open"));
+    const own = await product.checkHome?.({ ...flags, dir: home.home, key: home.keyPath }, context.signal);
+    findings.push(...(own ?? []));
   }
   const [failures = 0, warnings = 0] = ["failure", "warning"].map(
     (wanted) => findings.filter(({ level }) => level === wanted).length,

@@ -98,6 +98,11 @@ async function plan(
     parties: extendParties(grants.parties, members, flags, terms),
     repair,
   };
+  if (draft.parties.length === 0 && flags.quotaBytes === undefined && repair === undefined) {
+    const problem = "the cluster has no grants, and does not know the names and keys of its parties";
+    const advice = `pass each party's member.json with --member, and each gets ${terms.ownPrefixOf("NAME")}`;
+    throw usage(`${problem}; ${advice}`, "member");
+  }
   const proposal = checked("the proposal", () => parseGrants(draft, terms));
   if (
     lifetimesOf(proposal.parties).length > 0 &&

@@ -1,5 +1,4 @@
 /** `init`: the cluster file, and a home directory for each replica and each gateway. */
-import type { MemberFile } from "@narses/host";
 import {
   addInitOptions,
   argument,
@@ -12,8 +11,7 @@ import {
   type InitFlags,
   type Runner,
 } from "@narses/cli";
-import type { Party } from "../machine/grants.ts";
-import { NO_GRANTS } from "../machine/notices.ts";
+import { powersOf } from "../machine/notices.ts";
 import { addGrantOptions, extendParties, type GrantFlags } from "./grant-options.ts";
 import { createServiceCluster, describeTolerance, rulesFor, type ServiceCluster } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
@@ -23,11 +21,6 @@ const GATEWAYS_MAX = 256;
 
 interface Flags extends InitFlags, GrantFlags {
   readonly gateways: number;
-}
-
-function foundersOf(members: readonly MemberFile[], flags: Flags, { terms }: Service): readonly Party[] {
-  const hasGrants = terms !== undefined && (flags.grant ?? flags.right ?? flags.lifetimes) !== undefined;
-  return hasGrants ? extendParties([], members, flags, terms) : [];
 }
 
 function explain(directory: string, made: ServiceCluster, flags: Flags, name: string): string {
@@ -72,14 +65,15 @@ export function addInit(command: Command, runner: Runner, service: Service): voi
       );
     const given = await readInitOptions(flags);
     const { members = [] } = given;
-    const parties = foundersOf(members, flags, service);
+    const parties = terms === undefined ? [] : extendParties([], members, flags, terms);
     const genesis = (admin: string): object => {
       const own = service.genesisOf(flags, admin);
       return parties.length === 0 ? own : { ...own, parties };
     };
     const options = { ...given, ...(await rulesFor(directory, service)), genesis };
     const made = await createServiceCluster(directory, flags.member === undefined ? flags.gateways : 0, options);
-    if (terms !== undefined && members.length > 1 && parties.length === 0) context.output.note(`warning: ${NO_GRANTS}`);
+    if (terms !== undefined && parties.length > 0)
+      for (const { text } of powersOf(parties, terms)) context.output.note(text);
     const { created, clusterPath, adminKeyPath, adminPublicKey, homes, gateways } = made;
     const paths = { cluster: clusterPath, adminKey: adminKeyPath, replicas: homes, gateways };
     const value = { directory, created, ...paths, adminPublicKey, f: made.cluster.f };

@@ -19,6 +19,7 @@ import {
   type Register,
 } from "@narses/cli";
 import { GRANTS_VERSION } from "../machine/grants.ts";
+import { grantsCheckOf } from "./check-grants.ts";
 import { addDev } from "./dev-command.ts";
 import { addGateway } from "./gateway-command.ts";
 import { addGrants } from "./grants-command.ts";
@@ -47,6 +48,7 @@ export function serviceCommands(service: Service, own: readonly Register[]): rea
         ...(terms !== undefined && {
           reviewGenesis: (cluster, party) => Promise.resolve(reviewGrants(cluster, party, terms)),
           reviewChange: changeReviewOf(service),
+          checkHome: grantsCheckOf(terms),
         }),
         newClusters: {
           parameters: NEW_PARAMETERS,

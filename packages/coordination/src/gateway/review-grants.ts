@@ -20,7 +20,7 @@ export function reviewGrants(
   terms: GrantTerms,
 ): [name: string, value: string][] {
   const parties = checked("the genesis", () => foundersIn(genesis, terms));
-  if (parties.length === 0) return [];
+  if (parties.length === 0) throw refusal("the cluster file has no grants, so any one party could change all data");
   const needed = lifetimesOf(parties).length > 0 ? BACKLOG_VERSION : GRANTS_VERSION;
   if (appVersion < needed) throw refusal("the cluster file has grants, but names rules that ignore them");
   const own = parties.find((party) => party.name === name);

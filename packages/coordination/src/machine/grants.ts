@@ -30,6 +30,10 @@ export interface Party {
 export interface GrantTerms {
   /** The name of each right, and what its holder can do. */
   readonly rights: Readonly<Record<string, string>>;
+  /** Returns the prefix that a new party owns unless somebody writes a grant for it. */
+  ownPrefixOf(party: string): string;
+  /** The right without which the service cannot run for long. The first grants always give it to a party. */
+  readonly neededRight?: string;
   /** Prefixes are paths, so that /a covers /a/b but not /ab. */
   readonly hasPaths?: boolean;
   /** The grants may name prefixes whose leases are only lifetimes, from version 3 of the rules on. */

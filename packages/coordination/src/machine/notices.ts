@@ -11,14 +11,18 @@ export const OLD_RULES: string =
 
 export const NO_GRANTS: string =
   "the cluster has no grants, so any one gateway or admin key can change all data, pose as every user, and end " +
-  "anybody's session or lease. If several parties run it, name their rights with `init --grant` or `grants plan`";
+  "anybody's session or lease. If several parties run it, give each its own prefix: run `grants plan FILE` with " +
+  "one --member for each party's member.json";
+
+/** A cluster has this notice exactly if it has grants. */
+export const SHARED_BY_PARTIES = "any party can read all data, and use up the quota that all parties share";
 
 /** Each prefix has a notice of its own, because a long notice is cut. */
 export function powersOf(parties: readonly Party[], { rights, remaining }: GrantTerms): Notice[] {
   if (parties.length === 0) return [{ kind: "power", text: NO_GRANTS }];
   const placeOf = (prefix: string): string => (prefix === "" ? "every key" : `under ${JSON.stringify(prefix)}`);
   return [
-    "any party can read all data, and use up the quota that all parties share",
+    SHARED_BY_PARTIES,
     ...(remaining === undefined ? [] : [`any party can ${remaining}`]),
     ...parties.flatMap((party) => party.rights.map((right) => `${party.name} can ${rights[right]}`)),
     ...parties.flatMap(({ name, prefixes }) => prefixes.map((prefix) => `${name} can write ${placeOf(prefix)}`)),
