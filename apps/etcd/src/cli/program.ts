@@ -6,7 +6,7 @@ import { ETCD } from "./etcd-service.ts";
 const EPILOGUE = `
 Exit status:
   0 done            1 defect              2 wrong usage          3 cluster file, key, port or data directory
-  4 refused         5 cluster unreachable 6 does not verify      7 snapshot to import is damaged
+  4 refused         5 cluster unreachable 6 does not verify      7 snapshot cannot be imported
   130 interrupted
 
 Start here:
@@ -26,7 +26,7 @@ const COMMANDS = serviceCommands(ETCD, [
   ),
   lazily(
     "import <SNAPSHOT>",
-    "fill an empty cluster from a file of `etcdctl snapshot save`, with its revisions and leases",
+    "fill an empty cluster from a file of `etcdctl snapshot save`, with its revisions, leases and users",
     async () => (await import("../import/command.ts")).addImport,
   ),
 ]);

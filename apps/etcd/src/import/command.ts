@@ -5,22 +5,23 @@ import type { Client, ClusterConfig } from "narses";
 import {
   addClusterOptions,
   argument,
-  CommandError,
   count,
   examples,
-  EXIT,
   integerOption,
   plural,
   readCluster,
+  refusalOf,
   withConnection,
   type ClientFlags,
   type Command,
   type CommandContext,
   type Runner,
 } from "@narses/cli";
-import type { Meta, Operation, Outcome } from "../state-machine/index.ts";
+import type { AuthChange, Operation, Outcome } from "../state-machine/operations.ts";
+import { asRoot, authChangesOf } from "./accounts.ts";
 import { keyOperations, leaseOperations, sizeOf } from "./operations.ts";
 import { invalidSnapshot, readSnapshot, type Snapshot } from "./snapshot.ts";
+import { checkTarget } from "./target.ts";
 
 const OPERATIONS_IN_FLIGHT = 4;
 /** A bundle needs this much besides the key and the value. */
@@ -37,15 +38,17 @@ interface Contents {
   readonly keys: number;
   readonly bytes: number;
   readonly leaseIds: ReadonlySet<bigint>;
+  readonly authChanges: readonly AuthChange[];
 }
 
-/** @throws CommandError if a record is damaged, or if the cluster cannot hold the keys. */
+/** @throws CommandError if a record is damaged, or if the cluster cannot hold the keys, users or roles. */
 async function survey(
   context: CommandContext,
   snapshot: Snapshot,
   path: string,
   cluster: ClusterConfig,
 ): Promise<Contents> {
+  const authChanges = authChangesOf(snapshot.accounts, path);
   const keyBytesMax = cluster.parameters.bundleBytesMax - BUNDLE_OVERHEAD_BYTES;
   const found = { keys: 0, bytes: 0, leaseIds: new Set(Array.from(snapshot.leases(), ({ ID }) => ID)) };
   let records = 0;
@@ -64,15 +67,7 @@ async function survey(
     found.keys++;
     found.bytes += sizeOf(stored);
   }
-  return found;
-}
-
-async function checkQuota({ signal }: CommandContext, client: Client, path: string, found: Contents): Promise<void> {
-  const quota = ((await client.query(null, { signal })).result as Meta).quotaBytes;
-  if (found.bytes <= quota) return;
-  const problem = `${path} holds ${count(found.bytes)} bytes of keys and values, but the quota is ${count(quota)}`;
-  const advice = "raise it with `grants plan --quota-bytes`, or run `init` with a larger --quota-backend-bytes";
-  throw new CommandError("NO_SPACE", EXIT.refused, `${problem}; ${advice}`);
+  return { ...found, authChanges };
 }
 
 async function submitAll(
@@ -86,11 +81,17 @@ async function submitAll(
   await Promise.all(Array.from({ length: OPERATIONS_IN_FLIGHT }, work));
 }
 
+/** An interrupted import may have added a user or a role already. Every other change can be repeated. */
+function ignoreExisting(error: unknown): void {
+  const code = refusalOf(error)?.code;
+  if (code !== "USER_EXISTS" && code !== "ROLE_EXISTS") throw error;
+}
+
 async function transfer(
   { output, signal }: CommandContext,
   client: Client,
   snapshot: Snapshot,
-  { keys, leaseIds, revision }: Contents & { readonly revision: number },
+  { keys, leaseIds, authChanges, revision }: Contents & { readonly revision: number },
 ): Promise<Outcome> {
   let done = 0;
   const tenths = (): number => Math.floor((10 * done) / keys);
@@ -105,6 +106,7 @@ async function transfer(
   };
   await submit({ type: "import-begin", snapshot: snapshot.hash });
   try {
+    for (const change of authChanges) await submit(asRoot(change)).catch(ignoreExisting);
     await submitAll(leaseOperations(snapshot), submit);
     await submitAll(keyOperations(snapshot, leaseIds), submit);
     return await submit({ type: "import-end", revision });
@@ -115,19 +117,19 @@ async function transfer(
 }
 
 function report({ output }: CommandContext, snapshot: Snapshot, contents: Contents, outcome: Outcome): void {
-  const { users, roles, isAuthEnabled } = snapshot;
+  const { users, roles, isEnabled } = snapshot.accounts;
   const { keys, bytes, leaseIds } = contents;
   const { revision, noSpace = false } = outcome;
   const lines = [
     `Imported ${plural(keys, "key")} and ${plural(leaseIds.size, "lease")} from revision ${snapshot.revision}.`,
     `The store is at revision ${revision}. Earlier revisions count as compacted, so watchers list again.`,
   ];
-  if (users + roles > 0)
-    lines.push(`Not imported: ${plural(users, "user")} and ${plural(roles, "role")}. Add them again with etcdctl.`);
-  if (isAuthEnabled) lines.push("Authentication was enabled in etcd. Here it is off until `etcdctl auth enable`.");
+  const accounts = `${plural(users.length, "user")} and ${plural(roles.length, "role")}`;
+  if (contents.authChanges.length > 0)
+    lines.push(`Imported ${accounts}. Authentication was ${isEnabled ? "enabled" : "off"} in etcd, and stays so.`);
   if (noSpace) lines.push("The store is over its quota, and refuses writes until you delete keys and compact.");
   const imported = { keys, bytes, leases: leaseIds.size, snapshotRevision: snapshot.revision, revision, noSpace };
-  output.result({ ...imported, notImported: { users, roles, authEnabled: isAuthEnabled } }, lines.join("\n"));
+  output.result({ ...imported, users: users.length, roles: roles.length, authEnabled: isEnabled }, lines.join("\n"));
 }
 
 async function importSnapshot(context: CommandContext, path: string, flags: Flags): Promise<undefined> {
@@ -138,9 +140,10 @@ async function importSnapshot(context: CommandContext, path: string, flags: Flag
     const snapshot = await readSnapshot(file, path, { skipHashCheck: flags.skipHashCheck, signal });
     const contents = await survey(context, snapshot, path, cluster);
     const revision = snapshot.revision + flags.bumpRevision;
-    const outcome = await withConnection(flags, { signal, note: output.note }, async ({ client }) => {
-      await checkQuota(context, client, path, contents);
-      return transfer(context, client, snapshot, { ...contents, revision });
+    const outcome = await withConnection(flags, { signal, note: output.note }, async (connection) => {
+      const needs = { path, bytes: contents.bytes, hasAccounts: contents.authChanges.length > 0 };
+      await checkTarget(connection, needs, signal);
+      return transfer(context, connection.client, snapshot, { ...contents, revision });
     });
     report(context, snapshot, contents, outcome);
   } finally {

@@ -1,9 +1,10 @@
-/** Reads the keys, leases and revision in a file of `etcdctl snapshot save`: a bbolt database and its SHA-256. */
+/** Reads the contents of a file of `etcdctl snapshot save`, which is a bbolt database and its SHA-256. */
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
 import { CommandError, EXIT } from "@narses/cli";
 import { decode } from "../protocol/binary-codec.ts";
-import { schemaOf } from "../protocol/schema.ts";
+import type * as pb from "../protocol/messages.ts";
+import { schemaOf, type Schema } from "../protocol/schema.ts";
 import { EtcdError } from "../protocol/service.ts";
 import { Bolt, isBoltFile } from "./bolt.ts";
 
@@ -17,6 +18,8 @@ const KEYS_PER_PASS = 1_000_000;
 
 const KEY_VALUE = schemaOf("mvccpb.KeyValue");
 const LEASE = schemaOf("leasepb.Lease");
+const USER = schemaOf("authpb.User");
+const ROLE = schemaOf("authpb.Role");
 
 export interface StoredKey {
   readonly key: Uint8Array;
@@ -34,13 +37,31 @@ export interface StoredLease {
   readonly TTL: number;
 }
 
+export interface StoredUser {
+  readonly name: Uint8Array;
+  /** The bcrypt hash of the password. */
+  readonly password: Uint8Array;
+  readonly roles: readonly string[];
+  readonly options?: { readonly no_password: boolean } | undefined;
+}
+
+export interface StoredRole {
+  readonly name: Uint8Array;
+  readonly keyPermission: readonly pb.Permission[];
+}
+
+export interface Accounts {
+  readonly users: readonly StoredUser[];
+  readonly roles: readonly StoredRole[];
+  /** Whether clients must log in. */
+  readonly isEnabled: boolean;
+}
+
 export interface Snapshot {
   /** The SHA-256 of the database, in hex. */
   readonly hash: string;
   readonly revision: number;
-  readonly users: number;
-  readonly roles: number;
-  readonly isAuthEnabled: boolean;
+  readonly accounts: Accounts;
   leases(): Generator<StoredLease>;
   /** Yields the newest record of each key that exists, and `undefined` for each other record that it reads. */
   keys(keysPerPass?: number): Generator<StoredKey | undefined>;
@@ -73,6 +94,16 @@ function countOf(items: Iterable<unknown>): number {
 
 function* leasesOf(bolt: Bolt): Generator<StoredLease> {
   for (const { value } of bolt.backwards("lease")) yield decode(LEASE, value) as unknown as StoredLease;
+}
+
+function accountsOf(bolt: Bolt): Accounts {
+  const allIn = (bucket: string, schema: Schema): unknown[] =>
+    Array.from(bolt.backwards(bucket), ({ value }) => decode(schema, value));
+  return {
+    users: allIn("authUsers", USER) as StoredUser[],
+    roles: allIn("authRoles", ROLE) as StoredRole[],
+    isEnabled: bolt.backwards("auth").some(({ key, value }) => key.toString() === "authEnabled" && value[0] === 1),
+  };
 }
 
 /** Reads the newest records first, so the first one of a key decides. Each pass takes a share of the keys. */
@@ -139,13 +170,10 @@ export async function readSnapshot(file: FileHandle, path: string, options: Snap
   try {
     const bolt = new Bolt(file.fd, stats.size);
     if (!bolt.has("key") || !bolt.has("meta")) throw foreign;
-    const auth = [...bolt.backwards("auth")];
     return {
       hash,
       revision: revisionOf(bolt),
-      users: countOf(bolt.backwards("authUsers")),
-      roles: countOf(bolt.backwards("authRoles")),
-      isAuthEnabled: auth.some(({ key, value }) => key.toString() === "authEnabled" && value[0] === 1),
+      accounts: accountsOf(bolt),
       leases: () => explained(path, leasesOf(bolt)),
       keys: (keysPerPass = KEYS_PER_PASS) => explained(path, keysOf(bolt, keysPerPass)),
     };

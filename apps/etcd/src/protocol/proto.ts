@@ -35,6 +35,8 @@ message Permission {
   bytes key = 2;
   bytes range_end = 3;
 }
+message User { bytes name = 1; bytes password = 2; repeated string roles = 3; UserAddOptions options = 4; }
+message Role { bytes name = 1; repeated Permission keyPermission = 2; }
 `;
 
 const ETCDSERVERPB = `

@@ -1,6 +1,7 @@
 /** Hashes passwords in the gateway, so that no replica ever sees one. */
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
 import { promisify } from "node:util";
+import { isBcrypt, matchesBcrypt } from "./bcrypt.ts";
 import { tooManyRequests } from "./errors.ts";
 
 /** The most passwords that may wait to be hashed. A further call gets "too many requests". */
@@ -21,6 +22,7 @@ export class Passwords {
   }
 
   async matches(password: string, secret: string): Promise<boolean> {
+    if (isBcrypt(secret)) return this.#inTurn(() => matchesBcrypt(password, secret));
     const [, salt = "", expected = ""] = secret.split(":");
     const hash = await this.#hash(password, Buffer.from(salt, "base64"));
     const stored = Buffer.from(expected, "base64");
@@ -28,10 +30,14 @@ export class Passwords {
   }
 
   #hash(password: string, salt: Uint8Array): Promise<Buffer> {
+    return this.#inTurn(() => derive(password, salt, HASH_BYTES));
+  }
+
+  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
     if (this.#waiting >= HASHES_WAITING_MAX) throw tooManyRequests();
     this.#waiting++;
-    const hash = this.#last.then(() => derive(password, salt, HASH_BYTES)).finally(() => this.#waiting--);
-    this.#last = hash.catch(() => undefined);
-    return hash;
+    const result = this.#last.then(work).finally(() => this.#waiting--);
+    this.#last = result.catch(() => undefined);
+    return result;
   }
 }

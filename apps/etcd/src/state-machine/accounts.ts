@@ -3,7 +3,8 @@ import { defineTable, type AppReader, type AppStore, type Table } from "narses";
 import type { Permission } from "./operations.ts";
 
 export const ROOT = "root";
-const STATUS_KEY = "auth";
+/** The state has this key from the first change of users or roles on. */
+export const AUTH_STATUS_KEY = "auth";
 
 export interface User {
   /** A salted password hash, or null for a user who has only a client certificate. */
@@ -25,6 +26,6 @@ export const users: Table<User> = defineTable("user/");
 export const roles: Table<readonly Permission[]> = defineTable("role/");
 
 export const authStatusOf = (store: AppReader): AuthStatus =>
-  (store.get(STATUS_KEY) as AuthStatus | undefined) ?? { isEnabled: false, revision: 1, since: 1 };
+  (store.get(AUTH_STATUS_KEY) as AuthStatus | undefined) ?? { isEnabled: false, revision: 1, since: 1 };
 
-export const saveAuthStatus = (store: AppStore, status: AuthStatus): void => store.put(STATUS_KEY, status);
+export const saveAuthStatus = (store: AppStore, status: AuthStatus): void => store.put(AUTH_STATUS_KEY, status);

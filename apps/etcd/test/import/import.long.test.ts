@@ -2,8 +2,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "narses";
 import { freePorts } from "@narses/cli";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { asRoot } from "../../src/import/accounts.ts";
 import { ANY_PORT, launch, post, run } from "../cli/program.ts";
 import { RANGE, SNAPSHOT } from "./fixture.ts";
 
@@ -19,14 +20,18 @@ test("an import that was interrupted is finished by the same command, and gives 
   const url = await launch(["dev", ...ANY_PORT, "--data-dir", directory]).ready();
   const client = await connect({ cluster: join(directory, "cluster.json"), key: join(directory, "admin.key") });
   await client.submit({ type: "import-begin", snapshot: SNAPSHOT.subarray(-32).toString("hex") });
-  await client.close();
+  onTestFinished(() => client.close());
 
   const { stdout } = await run("import", path, "--dir", directory, "--bump-revision", "1000", "--json");
   const revision = Number(RANGE.header.revision) + 1_001;
-  const notImported = { users: 1, roles: 1, authEnabled: true };
-  expect(JSON.parse(stdout)).toMatchObject({ keys: RANGE.kvs.length, leases: 2, revision, notImported });
+  const accounts = { users: 1, roles: 1, authEnabled: true };
+  expect(JSON.parse(stdout)).toMatchObject({ keys: RANGE.kvs.length, leases: 2, revision, ...accounts });
   const everything = { key: "AA==", range_end: "AA==" };
-  expect(await post(url, "kv/range", everything)).toHaveProperty("kvs", RANGE.kvs);
+  const range = () => post(url, "kv/range", everything);
+  expect(await range()).toMatchObject({ message: "etcdserver: user name is empty" });
+  // The fixture does not record root's password.
+  await client.submit(asRoot({ type: "disable" }));
+  expect(await range()).toHaveProperty("kvs", RANGE.kvs);
   expect(await post(url, "kv/range", { ...everything, revision: RANGE.header.revision })).toMatchObject({ code: 11 });
   const lease = await post(url, "lease/timetolive", { ID: "9223372036854775807", keys: true });
   expect(lease).toMatchObject({ grantedTTL: "3600", keys: [btoa("leased")] });

@@ -38,9 +38,7 @@ test.each([undefined, 50])("a snapshot holds what etcd answered, with %s keys in
       { ID: 2n ** 63n - 1n, TTL: 3_600 },
       { ID: 7n, TTL: 600 },
     ],
-    users: 1,
-    roles: 1,
-    isAuthEnabled: true,
+    accounts: { users: [{ roles: ["root"] }], roles: [{ keyPermission: [] }], isEnabled: true },
   });
 });
 

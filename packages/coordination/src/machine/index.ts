@@ -32,5 +32,5 @@ export {
   type LeaseTick,
 } from "./leases.ts";
 export { adoptState, counterAfterRestore } from "./restore.ts";
-export { defineServiceMachine } from "./service-machine.ts";
+export { defineServiceMachine, GRANTS_QUESTION, type GrantsAnswer } from "./service-machine.ts";
 export type { Signer } from "./signer.ts";
