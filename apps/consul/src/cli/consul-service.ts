@@ -8,6 +8,7 @@ import { NOT_READY_ANSWER } from "../http/server.ts";
 import { createConsulApp, DATACENTER_DEFAULT, type ConsulGenesis } from "../state-machine/app.ts";
 import { TERMS } from "../state-machine/grants.ts";
 import { QUOTA_BYTES_DEFAULT } from "../state-machine/work.ts";
+import { requireAdvertise } from "./advertise.ts";
 import { addServeOptions, datacenterOption, type ServeFlags } from "./options.ts";
 import { serve } from "./serve.ts";
 
@@ -50,6 +51,7 @@ export const CONSUL: Service<GenesisFlags, ServeFlags> = {
     ...(admin !== undefined && { manager: admin }),
   }),
   addServeOptions,
+  checkCluster: requireAdvertise,
   checksTokens: ({ tokens }) => tokens !== undefined,
   endpointOf: urlOf,
   hasUserNames: false,

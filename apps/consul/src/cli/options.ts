@@ -86,7 +86,11 @@ export function addServeOptions(command: Command): void {
   const dnsListen = new Option("--dns-listen <HOST:PORT>", "address for DNS over UDP and TCP").argParser(addressOption);
   command
     .option("--node <NAME>", "name of this host in the catalog (default: the name of the gateway's home)", nodeOption)
-    .option("--advertise <IP>", "address of this host in the catalog (default: 127.0.0.1)", advertiseOption)
+    .option(
+      "--advertise <IP>",
+      "address of this host in the catalog; only a cluster on loopback needs none",
+      advertiseOption,
+    )
     .option("--node-meta <KEY:VALUE>", "metadata of this host; repeat it for more", nodeMetaOption)
     .option(
       "--services <PATH>",

@@ -17,23 +17,12 @@ import { DNS_ADDRESS_DEFAULT, type ServeFlags } from "./options.ts";
 
 type Flags = Partial<ServeFlags>;
 
-const NO_ADDRESS =
-  "the catalog lists this host as 127.0.0.1, so other hosts cannot reach its services unless they name an address; " +
-  "pass --advertise with the IP address of this host";
-
-/** A replica's address has the form /ip4/HOST/tcp/PORT. */
-function spansHosts({ mirror }: Datacenter): boolean {
-  const addresses = mirror.client.epochs.current.cluster.replicas.flatMap((replica) => replica.addresses);
-  return addresses.some((address) => !isLoopback(address.split("/")[2] ?? ""));
-}
-
 async function startAgent(
   { name, home, listener, logger }: GatewayParts,
   flags: Flags,
   datacenter: Datacenter,
 ): Promise<Agent> {
   const { node: nodeName = name, advertise = "127.0.0.1", nodeMeta = [], services = [] } = flags;
-  if (flags.advertise === undefined && spansHosts(datacenter)) logger.warn({ field: "advertise" }, NO_ADDRESS);
   const node = nodeOfGateway(datacenter.mirror.client.publicKey, nodeName, advertise, nodeMeta);
   const self = serviceOfGateway(listener.address.port);
   try {

@@ -13,11 +13,11 @@ import { Api } from "./api.ts";
 const ANY_PORT = { host: "127.0.0.1", port: 0 };
 
 /** The cluster has homes for two gateways. The replica stops with the current test. */
-export async function startLoneReplica(genesisFlags = {}, host = "127.0.0.1") {
+export async function startLoneReplica(genesisFlags = {}) {
   const directory = temporaryDirectory();
   const [port = 0] = await reservePorts(1);
   const genesis = (admin: string) => CONSUL.genesisOf(genesisFlags, admin);
-  const options = { replicas: 1, hosts: [`${host}:${port}`], appVersion: 3, genesis };
+  const options = { replicas: 1, port, appVersion: 3, genesis };
   const { homes } = await createServiceCluster(directory, 2, options);
   const replica = await startReplica({ home: homes[0] as string, app: createConsulApp(), logger: silentLogger });
   onTestFinished(() => replica.stop());
@@ -27,10 +27,8 @@ export async function startLoneReplica(genesisFlags = {}, host = "127.0.0.1") {
 /** The test fails if the gateway logs a defect. */
 export async function startGateway(home: string, own: Partial<ServeFlags> = {}) {
   const defects: unknown[] = [];
-  const warnings: unknown[] = [];
   const logger = {
     ...silentLogger,
-    warn: (fields: unknown) => void warnings.push(fields),
     error: ({ stack }: Record<string, unknown>) => void (stack && defects.push(stack)),
   };
   const listener = await openListener({ address: ANY_PORT, tls: {}, protocols: CONSUL.protocols, logger });
@@ -47,7 +45,7 @@ export async function startGateway(home: string, own: Partial<ServeFlags> = {}) 
     await gateway.stop();
     expect(defects).toEqual([]);
   });
-  return Object.assign(new Api(`127.0.0.1:${listener.address.port}`), { warnings, stop: () => gateway.stop() });
+  return Object.assign(new Api(`127.0.0.1:${listener.address.port}`), { stop: () => gateway.stop() });
 }
 
 export const startInProcess = async (flags: Partial<ServeFlags> = {}) =>

@@ -16,7 +16,7 @@ import { linkFileOf, linkFilesBeside, loadCluster, type HomeFiles } from "@narse
 import type { Command } from "commander";
 import { CommandError, usage } from "../failure.ts";
 import { tlsFilesOf } from "../listen-options.ts";
-import { appOnHost, CLUSTER_FILE, isInside, JOB_FILES, JOB_STATE } from "./deployment.ts";
+import { appOnHost, CLUSTER_FILE, isInside, JOB_FILES, JOB_STATE, socketOf } from "./deployment.ts";
 import type { DeployFlags, GatewayJob, Job, JobFile, Platform } from "./deployment.ts";
 import { appInImage } from "./image.ts";
 import { JobOptions } from "./job-options.ts";
@@ -156,6 +156,9 @@ async function serviceGateway(setting: Setting, options: JobOptions, index: numb
     for (const flag of ["--name", "--node"]) if (options.offers(flag)) options.setDefault(flag, basename(directory));
   const { args, files } = render(setting, options);
   const cluster = await loadCluster(join(home, CLUSTER_FILE));
+  const isLocal = cluster.replicas.every(({ addresses }) => addresses.every((own) => isLoopback(socketOf(own).host)));
+  if (!isLocal && options.offers("--advertise") && !options.has("--advertise"))
+    throw options.refuse("add --advertise with the IP address under which other hosts reach this gateway's host");
   return { directory, cluster, args: ["gateway", ...args], files: [...own, ...files] };
 }
 

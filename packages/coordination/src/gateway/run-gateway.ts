@@ -3,7 +3,7 @@ import { basename, resolve } from "node:path";
 import { follow } from "@narses/connect";
 import { atOnce, NarsesError, type Logger, type StateMachine } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
-import { createFileLogger } from "@narses/host";
+import { createFileLogger, loadCluster } from "@narses/host";
 import type { Mirror } from "@narses/mirror";
 import { silentLogger } from "@narses/runtime";
 import { addressOption, CommandError, EXIT, failureOf, integerOption, Option, type Command } from "@narses/cli";
@@ -150,6 +150,8 @@ async function startServing(
   const { home, listener, flags, logger, passphrase } = options;
   if (flags.clientCertAuth === true && service.hasUserNames === false)
     logger.warn({}, `--client-cert-auth has no effect on ${service.name}; --tls-ca alone requires client certificates`);
+  // The gateway may wait an hour for its replicas, so it first checks what its file shows.
+  if (service.checkCluster !== undefined) service.checkCluster(await loadCluster(gatewayFiles(home).cluster), flags);
   const createApp = await service.loadApp();
   const app = createApp();
   const mirror = await followFrom(app, options);
@@ -172,7 +174,11 @@ async function startServing(
       return partySeal(mirror, signingKeyFromSeed(seed));
     },
   };
-  const stopServing = await service.serve(parts, flags).catch(async (error: unknown) => {
+  const serve = async (): ReturnType<Service["serve"]> => {
+    service.checkCluster?.(mirror.client.epochs.current.cluster, flags);
+    return service.serve(parts, flags);
+  };
+  const stopServing = await serve().catch(async (error: unknown) => {
     await mirror.close();
     throw error;
   });

@@ -1,5 +1,5 @@
 /** What a service tells the commands `init`, `gateway` and `dev`, which all services share. */
-import type { Logger, StateMachine } from "@narses/core";
+import type { ClusterConfig, Logger, StateMachine } from "@narses/core";
 import type { Mirror } from "@narses/mirror";
 import type { Command, Product } from "@narses/cli";
 import type { GrantTerms } from "../machine/grants.ts";
@@ -61,6 +61,8 @@ export interface Service<GenesisFlags extends object = object, ServeFlags extend
   addServeOptions(command: Command): void;
   /** Throws if the options contradict each other. It runs before anything starts. */
   checkFlags?(flags: Partial<ServeFlags>): void;
+  /** Throws if the options do not suit the cluster. It gets the cluster file first, and later the current epoch. */
+  checkCluster?(cluster: ClusterConfig, flags: Partial<ServeFlags>): void;
   /** Returns whether the service asks every client for a token. TLS then needs no client certificates. */
   checksTokens?(flags: Partial<ServeFlags>): boolean;
   /** False if the service takes no user names from certificates. `--client-cert-auth` then causes a warning. */
