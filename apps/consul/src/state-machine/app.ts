@@ -3,7 +3,7 @@ import { adoptState, budgetOf, defineServiceMachine, expireLeases, type Signer }
 import type { Application, AppStore } from "narses";
 import { backlog } from "./backlog.ts";
 import { allow, deregister, register, report } from "./catalog.ts";
-import { continueCleanUp, jobs } from "./earlier-endings.ts";
+import { continueCleanUp, jobs } from "./history/earlier-endings.ts";
 import { advanceEnding } from "./endings.ts";
 import { TERMS } from "./grants.ts";
 import { heartbeat, join, markDead } from "./heartbeats.ts";

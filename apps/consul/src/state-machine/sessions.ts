@@ -2,7 +2,7 @@
 import { getLease, renewLeases } from "@narses/coordination/machine";
 import { backlog } from "./backlog.ts";
 import { checkOf, nodeOf, ownerOfNode } from "./catalog-records.ts";
-import { begin, endInSteps } from "./earlier-endings.ts";
+import { begin, endInSteps } from "./history/earlier-endings.ts";
 import { cutTies, finishSession } from "./endings.ts";
 import { endLease, newLeaseId, startLease } from "./leases.ts";
 import { undelay } from "./lock-delays.ts";

@@ -3,7 +3,7 @@ import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import { contains, isAbbreviated, nameOf, nameRangeOf, namesIn, textOf } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
-import { doomedIn } from "../state-machine/earlier-deletion.ts";
+import { doomedIn } from "../state-machine/history/earlier-deletion.ts";
 import { Doomed, nextUnfinished } from "../state-machine/marks.ts";
 import { metaOf } from "../state-machine/meta.ts";
 import type { Span } from "../state-machine/operations.ts";

@@ -5,7 +5,7 @@ import { changeAuth, resetRoot } from "./auth.ts";
 import { backlog } from "./backlog.ts";
 import { advanceSweep, compact, skipRecord, sweep } from "./compaction.ts";
 import { advanceDeletion } from "./deletion.ts";
-import { continueDeletion, mustWait } from "./earlier-deletion.ts";
+import { continueDeletion, mustWait } from "./history/earlier-deletion.ts";
 import { TERMS } from "./grants.ts";
 import { expire, grant, revoke } from "./leases.ts";
 import { emptyMeta, metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta } from "./meta.ts";

@@ -1,7 +1,7 @@
 /** Grants, revokes and expires leases. The keys of one lease are deleted in one revision. */
 import { expireLeases, getLease, grantLease, type Signer } from "@narses/coordination/machine";
 import { Deletions } from "./deletion.ts";
-import { closeRevision, deletionBudget, endLease } from "./earlier-deletion.ts";
+import { closeRevision, deletionBudget, endLease } from "./history/earlier-deletion.ts";
 import { Doomed, isLeaseMarked } from "./marks.ts";
 import { leaseBytes, type Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome } from "./operations.ts";

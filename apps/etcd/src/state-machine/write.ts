@@ -4,7 +4,7 @@ import type { OrderedStore } from "narses";
 import { checkRevision } from "./compaction.ts";
 import { planOf } from "./comparisons.ts";
 import { Deletions, settle } from "./deletion.ts";
-import { closeRevision, deleteSpan } from "./earlier-deletion.ts";
+import { closeRevision, deleteSpan } from "./history/earlier-deletion.ts";
 import { isGranted } from "./grants.ts";
 import { Doomed } from "./marks.ts";
 import type { Meta } from "./meta.ts";

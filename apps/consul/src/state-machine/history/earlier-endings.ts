@@ -3,14 +3,14 @@
  * until the job reaches it.
  */
 import { attachedNames, budgetOf, defineJobQueue, detach, namesIn, type Spend } from "@narses/coordination/machine";
-import type { SessionJob } from "./backlog.ts";
-import { finishSession, removeSession } from "./endings.ts";
-import { deleteEntry, entryNamed, putEntry, valueOf } from "./entries.ts";
-import { delayLock, startLockDelay, undelay } from "./lock-delays.ts";
-import type { Operation } from "./operations.ts";
-import { storedSession } from "./session-records.ts";
-import { TOPIC, touch } from "./topics.ts";
-import type { Work } from "./work.ts";
+import type { SessionJob } from "../backlog.ts";
+import { finishSession, removeSession } from "../endings.ts";
+import { deleteEntry, entryNamed, putEntry, valueOf } from "../entries.ts";
+import { delayLock, startLockDelay, undelay } from "../lock-delays.ts";
+import type { Operation } from "../operations.ts";
+import { storedSession } from "../session-records.ts";
+import { TOPIC, touch } from "../topics.ts";
+import type { Work } from "../work.ts";
 
 type Job =
   | Exclude<SessionJob, { type: "release" }>

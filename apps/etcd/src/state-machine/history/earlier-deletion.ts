@@ -21,10 +21,10 @@ import {
   type StoredBytes,
 } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
-import { leaseBytes, type Meta } from "./meta.ts";
-import type { Context, Operation, Outcome, Span, Txn } from "./operations.ts";
-import { deleteKey, headOf, keyNamed, LIVE, recordId, workFor } from "./records.ts";
-import { coverOf, isSingle, NO_BYTES, rangeOf } from "./spans.ts";
+import { leaseBytes, type Meta } from "../meta.ts";
+import type { Context, Operation, Outcome, Span, Txn } from "../operations.ts";
+import { deleteKey, headOf, keyNamed, LIVE, recordId, workFor } from "../records.ts";
+import { coverOf, isSingle, NO_BYTES, rangeOf } from "../spans.ts";
 
 /** No lease expires for this long after a long deletion. All replicas must use the same value. */
 const EXPIRY_REST_MS = 100;
