@@ -18,7 +18,6 @@ interface Party {
 }
 
 const rowsOf = (parties: readonly Party[]) => parties.map(({ name, prefixes, rights }) => [name, prefixes, rights]);
-const bytes = (text: string) => Buffer.from(text);
 
 async function json(...args: string[]) {
   const { status, stdout, stderr } = await runHere(...args, "--json");
@@ -59,11 +58,11 @@ test("without further options, a founder cannot delete the keys of another, and 
   await startReplicas(homes);
   const acme = await startGatewayIn(join(homes[0], "gateway-0"));
   const birch = await startGatewayIn(join(homes[1], "gateway-0"));
-  await acme.call("KV.Put", { key: bytes("/acme/k"), value: bytes("v") });
-  await birch.call("KV.Put", { key: bytes("/birch/k"), value: bytes("v") });
-  const everything = { key: bytes("\0"), range_end: bytes("\0") };
+  await acme.call("KV.Put", { key: "/acme/k", value: "v" });
+  await birch.call("KV.Put", { key: "/birch/k", value: "v" });
+  const everything = { key: "\0", range_end: "\0" };
   await expect(birch.call("KV.DeleteRange", everything)).rejects.toThrow("permission denied");
-  await expect(birch.call("KV.Put", { key: bytes("/acme/k") })).rejects.toThrow("permission denied");
+  await expect(birch.call("KV.Put", { key: "/acme/k" })).rejects.toThrow("permission denied");
   await expect(birch.call("KV.Compact", { revision: 2 })).rejects.toThrow("permission denied");
   await acme.call("KV.Compact", { revision: 2 });
   expect((await birch.call("KV.Range", everything)).kvs).toHaveLength(2);
