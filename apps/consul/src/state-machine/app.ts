@@ -2,6 +2,7 @@
 import { adoptState, budgetOf, defineServiceMachine, expireLeases, type Signer } from "@narses/coordination/machine";
 import type { Application, AppStore } from "narses";
 import { backlog } from "./backlog.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { allow, deregister, register, report } from "./catalog.ts";
 import { continueCleanUp, jobs } from "./history/earlier-endings.ts";
 import { advanceEnding } from "./endings.ts";
@@ -67,7 +68,7 @@ function adopt({ meta, context }: Work, cluster: string): void {
   const index = adoptState(context, meta, cluster, meta.index);
   if (index === undefined) return;
   meta.index = index;
-  if (context.version > 1) meta.restoredIndex = index;
+  if (behavioursOf(context).recordsRestoredIndex) meta.restoredIndex = index;
 }
 
 function dispatch(operation: Operation, work: Work, listener: Listener | undefined): Outcome {

@@ -1,5 +1,6 @@
 /** The jobs of the Consul service from version 3 of the rules on. */
 import { defineBacklog, type Backlog } from "@narses/coordination/machine";
+import { behavioursOf } from "./behaviours.ts";
 import type { Operation } from "./operations.ts";
 import { refusal, type Work } from "./work.ts";
 
@@ -25,7 +26,7 @@ export const backlog: Backlog<Job, Operation> = defineBacklog<Job, Operation>({ 
  * refuses the write with BUSY after too many, so that it waits instead of exceeding a limit.
  */
 export function leftoverCounter({ context, meta }: Work): () => void {
-  if (context.version < 3) return () => undefined;
+  if (!behavioursOf(context).waitsForLeftovers) return () => undefined;
   const spend = backlog.allowance(context);
   const hasJobs = meta.sweeps.length > 0 || Boolean(meta.endings) || Boolean(meta.cuts);
   return () => {

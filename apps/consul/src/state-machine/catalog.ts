@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { getLease } from "@narses/coordination/machine";
 import { toHex } from "narses";
+import { behavioursOf } from "./behaviours.ts";
 import {
   checkOf,
   checks,
@@ -81,7 +82,8 @@ function touchServicesOn(work: Work, node: string): void {
   const topics = new Set<string>();
   for (const { spec } of servicesOn(work.store, node)) {
     work.serviceBytes += sizeOf(spec);
-    if (work.context.version > 1 && work.serviceBytes > SERVICE_BYTES_MAX) return touch(work, TOPIC.everyService);
+    if (behavioursOf(work.context).limitsServiceTopics && work.serviceBytes > SERVICE_BYTES_MAX)
+      return touch(work, TOPIC.everyService);
     topics.add(TOPIC.service(spec.name));
   }
   touch(work, ...topics);
@@ -219,7 +221,7 @@ export function allow({ meta, context }: Work, { key, isAllowed }: OperationOf<"
       "only a key that may change all nodes can allow another one; pass --key with the admin.key that `init` made",
     );
   if (key === sender && !isAllowed) throw refusal("INVALID", "a key cannot revoke itself; use another allowed key");
-  if (context.version > 1 && isAllowed && meta.managers.length >= MANAGERS_MAX)
+  if (behavioursOf(context).limitsManagers && isAllowed && meta.managers.length >= MANAGERS_MAX)
     throw refusal("INVALID", `${MANAGERS_MAX} keys may change all nodes, which is the most; revoke one`);
   meta.managers = [...meta.managers.filter((other) => other !== key), ...(isAllowed ? [key] : [])];
 }

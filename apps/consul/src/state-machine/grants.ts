@@ -1,5 +1,6 @@
 /** Applies the parties' grants to Consul's keys. */
 import { prefixRange, type GrantTerms } from "@narses/coordination/machine";
+import { behavioursOf } from "./behaviours.ts";
 import { entryNamed, nameOfKey, storedNamesUnder, type Entry } from "./entries.ts";
 import { WRITE_VERBS, type Step } from "./operations.ts";
 import { ownerOfSession } from "./session-records.ts";
@@ -29,7 +30,7 @@ function* holdingsUnder(
 ): Generator<[string, string | undefined]> {
   for (const name of storedNamesUnder(work, prefix)) {
     const entry = entryNamed(work, name);
-    if (entry === undefined && work.context.version > 2) countLeftover();
+    if (entry === undefined && behavioursOf(work.context).waitsForLeftovers) countLeftover();
     else yield [name, holderOf(work, entry)];
   }
 }
@@ -46,7 +47,7 @@ export function isGranted(
   if (verb === "lock" || verb === "unlock") return signer.mayWrite(nameOfKey(key)) && !isForeignSession(work, session);
   // A client that has lost the race for a key expects to hear that its index is stale.
   const isStale = (verb === "cas" || verb === "delete-cas") && old?.modifyIndex !== index;
-  if (isStale && work.context.version > 2) return signer.mayWrite(nameOfKey(key));
+  if (isStale && behavioursOf(work.context).reportsStaleBeforeDenial) return signer.mayWrite(nameOfKey(key));
   if (verb !== "delete-tree") return signer.mayWrite(nameOfKey(key), holderOf(work, old));
   const prefix = Buffer.from(key);
   // A prefix that ends in half a character would hide keys outside the range of its bytes.

@@ -1,5 +1,6 @@
 /** Decides which gateways live. Each renews a lease, and the check serfHealth of its node fails when that lease ends. */
 import { renewLeases } from "@narses/coordination/machine";
+import { behavioursOf } from "./behaviours.ts";
 import { checkOf, HEARTBEAT_CHECK } from "./catalog-records.ts";
 import { amendNode, claimOf, nodeToChange, putCheck, putNode } from "./catalog.ts";
 import { endLease, newLeaseId, startLease } from "./leases.ts";
@@ -40,8 +41,9 @@ export function heartbeat(work: Work, { node, sentAt }: OperationOf<"heartbeat">
 
 export function markDead(work: Work, node: string, lease: string): void {
   endLease(work, lease);
+  const { marksOnlyListedChecks } = behavioursOf(work.context);
   // Listing the check anew can exceed a limit. That refusal would end the timer, and no party's session would expire.
-  const listed = work.context.version === 1 ? ALIVE : checkOf(work.store, node, HEARTBEAT_CHECK)?.spec;
+  const listed = marksOnlyListedChecks ? checkOf(work.store, node, HEARTBEAT_CHECK)?.spec : ALIVE;
   if (listed === undefined) return;
   putCheck(work, node, {
     ...ALIVE,

@@ -1,6 +1,7 @@
 /** Gives each lease a purpose, so that the state machine knows what to do when it ends. */
 import { grantLease, removeLease } from "@narses/coordination/machine";
 import { defineTable, type Table } from "narses";
+import { behavioursOf } from "./behaviours.ts";
 import type { Work } from "./work.ts";
 
 export interface Purpose {
@@ -23,7 +24,7 @@ export function startLease(
   sentAt: number,
   owner: string | undefined = work.signer.owner,
 ): void {
-  grantLease(work.context, id, ttlMs, sentAt, work.context.version > 2 ? owner : undefined);
+  grantLease(work.context, id, ttlMs, sentAt, behavioursOf(work.context).recordsLeaseOwners ? owner : undefined);
   purposes.put(work.store, id, purpose);
 }
 

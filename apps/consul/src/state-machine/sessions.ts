@@ -1,6 +1,7 @@
 /** Creates, renews and ends sessions. A session with a TTL is a lease. */
 import { getLease, renewLeases } from "@narses/coordination/machine";
 import { backlog } from "./backlog.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { checkOf, nodeOf, ownerOfNode } from "./catalog-records.ts";
 import { begin, endInSteps } from "./history/earlier-endings.ts";
 import { cutTies, finishSession } from "./endings.ts";
@@ -58,21 +59,22 @@ export function renewSessions(work: Work, operation: OperationOf<"renew">): bool
 
 /** Nothing happens if there is no such session. */
 export const endSession = (work: Work, id: string): void =>
-  work.context.version > 2 ? finishSession(work, id) : endInSteps(work, id);
+  behavioursOf(work.context).endsSessionsAtOnce ? finishSession(work, id) : endInSteps(work, id);
 
 /** Ends the sessions that depend on a check. With "" as the check, it ends all sessions of the node. */
 export function endSessionsOf(work: Work, node: string, check: string): void {
   const ties = tiesOf(node, check);
   if (work.store.keys({ prefix: ties, limit: 1 }).length === 0) return;
-  if (work.context.version > 2) cutTies(work, node, ties);
+  if (behavioursOf(work.context).endsSessionsAtOnce) cutTies(work, node, ties);
   else begin(work, { type: "end", ties, before: newLeaseId(work) });
 }
 
 export function endLockDelay(work: Work, delay: string): void {
   const { context } = work;
   const job = { type: "undelay", delay } as const;
-  const owner = context.version > 2 ? getLease(work.store, delay)?.owner : undefined;
+  const does = behavioursOf(context);
+  const owner = does.recordsLeaseOwners ? getLease(work.store, delay)?.owner : undefined;
   endLease(work, delay);
-  if (context.version < 3) begin(work, job);
+  if (!does.endsSessionsAtOnce) begin(work, job);
   else if (!undelay(work, delay, backlog.allowance(context))) backlog.add(context, owner, job);
 }

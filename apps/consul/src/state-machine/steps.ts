@@ -2,6 +2,7 @@
 import { lengthOf } from "@narses/coordination/machine";
 import { AppRejection } from "narses";
 import { leftoverCounter } from "./backlog.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { settleKey } from "./endings.ts";
 import { deleteEntry, entriesUnder, entryOf, nameOfKey, putEntry, valueOf, type Entry } from "./entries.ts";
 import { isGranted } from "./grants.ts";
@@ -81,7 +82,7 @@ function execute(work: Work, step: Step, countLeftover: () => void): Failure | u
       deleteTree(work, key);
       return undefined;
     default:
-      return check(work.context.version > 1 ? step : { ...step, orEmpty: false }, old);
+      return check(behavioursOf(work.context).knowsOrEmpty ? step : { ...step, orEmpty: false }, old);
   }
 }
 

@@ -1,6 +1,7 @@
 /** Deletes prefixes. A large deletion hides its entries at once, and a job then removes them over several slots. */
 import { budgetOf, namesIn, type Spend } from "@narses/coordination/machine";
 import { backlog } from "./backlog.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { settleKey } from "./endings.ts";
 import { hides, KEYS, namesUnder, removeEntry, storedEntry, TREES } from "./entries.ts";
 import type { Context } from "./operations.ts";
@@ -33,18 +34,19 @@ export function deleteTree(work: Work, prefix: string): void {
   if (namesIn(work.store, KEYS, range).next().done === true) return;
   announce(work, TREES + prefix);
   const { context } = work;
-  const spend = context.version > 2 ? backlog.allowance(context) : budgetOf(context, "deletions");
+  const does = behavioursOf(context);
+  const spend = does.sweepsInBacklog ? backlog.allowance(context) : budgetOf(context, "deletions");
   const rest = advance(work, { prefix, era: ++work.meta.era, index: work.index, from: range.from }, spend);
   if (rest === undefined) return;
   if (work.meta.sweeps.length >= SWEEPS_MAX)
     throw refusal("BUSY", `${SWEEPS_MAX} deleted prefixes are still being removed; try again later`);
   const length = work.meta.sweeps.reduce((sum, sweep) => sum + sweep.prefix.length, prefix.length);
-  if (context.version > 1 && length > SWEEPS_LENGTH_MAX)
+  if (does.limitsSweptPrefixes && length > SWEEPS_LENGTH_MAX)
     throw refusal(
       "BUSY",
       `deleted prefixes of ${SWEEPS_LENGTH_MAX} characters are still being removed; try again later`,
     );
-  if (context.version < 3) return keepSweeps(work, [...work.meta.sweeps, rest]);
+  if (!does.sweepsInBacklog) return keepSweeps(work, [...work.meta.sweeps, rest]);
   work.meta.sweeps = [...work.meta.sweeps, rest];
   backlog.add(context, work.signer.owner, { type: "sweep", era: rest.era });
 }

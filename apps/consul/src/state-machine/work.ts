@@ -1,6 +1,7 @@
 /** What one operation works on: the store, the counters, and the list of what it has changed. */
 import type { Signer } from "@narses/coordination/machine";
 import { AppRejection, type AppReader, type AppStore, type OrderedReader, type OrderedStore, type Table } from "narses";
+import { behavioursOf } from "./behaviours.ts";
 import type { Context } from "./operations.ts";
 
 const META_KEY = "meta";
@@ -83,7 +84,7 @@ export function checkQuota({ meta }: Work): void {
 
 /** Returns whether a write that the quota lets pass may add this many bytes. */
 export const fitsReserve = ({ meta, context }: Work, added: number): boolean =>
-  context.version === 1 || added <= 0 || meta.bytes + added <= meta.quotaBytes + RESERVE_BYTES_MAX;
+  !behavioursOf(context).limitsReserve || added <= 0 || meta.bytes + added <= meta.quotaBytes + RESERVE_BYTES_MAX;
 
 export function checkReserve(work: Work, added: number): void {
   if (!fitsReserve(work, added)) checkQuota(work);
@@ -91,7 +92,7 @@ export function checkReserve(work: Work, added: number): void {
 
 /** Timers must read these records later, so none may be too large for the budget of work. */
 export function checkSpecs({ context }: Work, ...specs: readonly unknown[]): void {
-  if (context.version > 1 && specs.some((spec) => sizeOf(spec) > SPEC_LENGTH_MAX))
+  if (behavioursOf(context).limitsSpecs && specs.some((spec) => sizeOf(spec) > SPEC_LENGTH_MAX))
     throw refusal(
       "INVALID",
       `a node, service, check, session or query has at most ${SPEC_LENGTH_MAX} characters as JSON`,

@@ -3,6 +3,7 @@ import type { Steps } from "@narses/coordination/gateway";
 import { NarsesError, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, EtcdService } from "../protocol/service.ts";
+import { behavioursOf } from "../state-machine/behaviours.ts";
 import { checkRevision } from "../state-machine/compaction.ts";
 import { holdsFor } from "../state-machine/comparisons.ts";
 import { metaOf, type Meta } from "../state-machine/meta.ts";
@@ -106,7 +107,9 @@ async function compact(backend: Backend, request: pb.CompactionRequest, call: Ca
 
 /** Before version 3 of the rules, the replicas refuse more than the default. */
 function limitOf({ mirror }: Backend, maxTxnOps = TXN_OPERATIONS_MAX): number {
-  return maxTxnOps > TXN_OPERATIONS_MAX && mirror.read(({ version }) => version) < 3 ? TXN_OPERATIONS_MAX : maxTxnOps;
+  if (maxTxnOps <= TXN_OPERATIONS_MAX) return maxTxnOps;
+  const { takesLongTransactions } = mirror.read((context) => behavioursOf(context));
+  return takesLongTransactions ? maxTxnOps : TXN_OPERATIONS_MAX;
 }
 
 export const kvService = (backend: Backend, maxTxnOps: number | undefined): EtcdService["KV"] => ({

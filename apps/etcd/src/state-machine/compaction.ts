@@ -5,6 +5,7 @@
 import { budgetOf, namesIn, type Spend } from "@narses/coordination/machine";
 import type { OrderedStore } from "narses";
 import { backlog, type SweepJob } from "./backlog.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { nextUnfinished } from "./marks.ts";
 import { metaOf, saveMeta, type Meta } from "./meta.ts";
 import type { Context } from "./operations.ts";
@@ -38,7 +39,7 @@ export function skipTo(context: Context, meta: Meta, revision: number): void {
 function planSweep({ store, schedule, time, version }: Context, meta: Meta): void {
   // A sweep must not pass a revision that still gets records.
   meta.sweepTarget = Math.min(meta.compactRevision, nextUnfinished(store, meta, 0) - 1);
-  if (version < 3) meta.sweepFrom = recordId(Math.max(0, meta.sweptRevision));
+  if (!behavioursOf({ version }).sweepsInBacklog) meta.sweepFrom = recordId(Math.max(0, meta.sweptRevision));
   schedule(TIMER, time + SWEEP_DELAY_MS, { type: "sweep" });
 }
 
@@ -85,7 +86,7 @@ export function sweep(context: Context, meta: Meta): void {
   const target = meta.sweepTarget;
   if (target === null) return;
   meta.keptRevision = Math.max(meta.keptRevision, target);
-  if (context.version > 2) addSweep(context, meta, target);
+  if (behavioursOf(context).sweepsInBacklog) addSweep(context, meta, target);
   else if (!sweepSome(context.store, meta, target, budgetOf(context, TIMER)))
     return context.schedule(TIMER, context.time, { type: "sweep" });
   meta.sweepTarget = null;

@@ -1,5 +1,6 @@
 /** Grants, revokes and expires leases. The keys of one lease are deleted in one revision. */
 import { expireLeases, getLease, grantLease, type Signer } from "@narses/coordination/machine";
+import { behavioursOf } from "./behaviours.ts";
 import { Deletions } from "./deletion.ts";
 import { closeRevision, deletionBudget, endLease } from "./history/earlier-deletion.ts";
 import { Doomed, isLeaseMarked } from "./marks.ts";
@@ -26,13 +27,13 @@ export function grant(
 }
 
 function end(context: Context, meta: Meta, id: string): Outcome {
-  if (context.version > 2) return new Deletions(context, meta).endLease(id);
+  if (behavioursOf(context).deletesInBacklog) return new Deletions(context, meta).endLease(id);
   return closeRevision(context, meta, endLease(context, meta, id));
 }
 
 export function revoke(context: Context, meta: Meta, { caller, id }: OperationOf<"revoke">, signer: Signer): Outcome {
   const { store } = context;
-  const check = context.version > 1 ? checkLeaseKeys : checkEachKey;
+  const check = behavioursOf(context).checksAllLeaseKeys ? checkLeaseKeys : checkEachKey;
   check(store, rightsOf(store, caller), id, new Doomed(store, meta));
   const lease = getLease(store, id);
   if (lease === undefined) throw refusal("LEASE_NOT_FOUND");

@@ -1,6 +1,7 @@
 /** Takes over data from elsewhere: from a snapshot of etcd, or from a backup of this service. Revisions never go back. */
 import { adoptState, getLease, grantLease, nameOf, pauseLeaseClock } from "@narses/coordination/machine";
 import { toHex } from "narses";
+import { behavioursOf } from "./behaviours.ts";
 import { skipTo } from "./compaction.ts";
 import { leaseBytes, type Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome } from "./operations.ts";
@@ -53,7 +54,8 @@ export function importPart(
       meta.bytes += leaseBytes(owner);
     }
   }
-  if (context.version > 1 && meta.bytes > Math.max(bytesBefore, 2 * meta.quotaBytes)) throw refusal("IMPORT_TOO_LARGE");
+  const isTooLarge = meta.bytes > Math.max(bytesBefore, 2 * meta.quotaBytes);
+  if (isTooLarge && behavioursOf(context).limitsImports) throw refusal("IMPORT_TOO_LARGE");
   if (operation.type === "import-end") {
     // The snapshot's last revision may have had deletions, which no watcher could get here. So it is compacted too.
     skipTo(context, meta, Math.max(meta.revision, operation.revision) + 1);

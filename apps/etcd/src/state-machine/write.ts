@@ -1,6 +1,7 @@
 /** Executes a transaction that may write. A lone put or delete is a transaction of one step. */
 import { getLease, nameOf, type Signer } from "@narses/coordination/machine";
 import type { OrderedStore } from "narses";
+import { behavioursOf } from "./behaviours.ts";
 import { checkRevision } from "./compaction.ts";
 import { planOf } from "./comparisons.ts";
 import { Deletions, settle } from "./deletion.ts";
@@ -40,10 +41,11 @@ function put(store: OrderedStore, meta: Meta, { key, value, lease }: PutStep, st
 
 export function write(context: Context, meta: Meta, { caller, txn }: OperationOf<"write">, signer: Signer): Outcome {
   const { store } = context;
+  const does = behavioursOf(context);
   const rights = rightsOf(store, caller);
   const doomed = new Doomed(store, meta);
   const leases = new Set<string>();
-  checkTxn(rights, txn, (lease) => (context.version > 1 ? leases.add(lease) : checkSharing(store, rights, lease)));
+  checkTxn(rights, txn, (lease) => (does.checksAllLeaseKeys ? leases.add(lease) : checkSharing(store, rights, lease)));
   for (const lease of leases) checkLeaseKeys(store, rights, lease, doomed);
   const { path, steps } = planOf(store, txn, doomed);
   for (const step of meta.marks === undefined ? [] : steps)
@@ -51,7 +53,7 @@ export function write(context: Context, meta: Meta, { caller, txn }: OperationOf
       settle(store, meta, doomed, nameOf(step.key));
   if (!steps.every((step) => isGranted(store, signer, step, doomed))) {
     // A client whose lease has ended, and whose lock another party has taken since, expects to hear of its lease.
-    if (context.version > 2) for (const step of steps) checkStep(store, meta, step);
+    if (does.checksStepsBeforeDenial) for (const step of steps) checkStep(store, meta, step);
     throw refusal("PERMISSION_DENIED");
   }
   const added = steps.reduce((sum, step) => sum + checkStep(store, meta, step), 0);
@@ -60,7 +62,7 @@ export function write(context: Context, meta: Meta, { caller, txn }: OperationOf
     if (signer.has("alarm")) meta.hasNoSpace = true;
     return { revision: meta.revision, noSpace: true };
   }
-  const deletions = context.version > 2 ? new Deletions(context, meta, doomed) : undefined;
+  const deletions = does.deletesInBacklog ? new Deletions(context, meta, doomed) : undefined;
   let wrote = added > 0;
   for (const [index, step] of steps.entries()) {
     if (step.type === "put") put(store, meta, step, index);

@@ -3,6 +3,7 @@ import { adoptState, defineServiceMachine, renewLeases, type Signer } from "@nar
 import { AppRejection, type Application } from "narses";
 import { isSuper } from "./acl.ts";
 import { backlog } from "./backlog.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { keepDataApart, moveData, removeDiscarded } from "./data-jobs.ts";
 import { advanceEnding, settleFor } from "./endings.ts";
 import { TERMS } from "./grants.ts";
@@ -35,8 +36,9 @@ function write(context: Context, work: Work, operation: OperationOf<"write">, si
   const { session, generation, identities } = operation;
   checkAttachment(work, operation, signer);
   settleFor(context, work, operation.writes);
-  const { charge, version: rules } = context;
-  const writer = { session, identities, isSuper: isSuper(work.meta.superDigest, identities), signer, charge, rules };
+  const { charge } = context;
+  const does = behavioursOf(context);
+  const writer = { session, identities, isSuper: isSuper(work.meta.superDigest, identities), signer, charge, does };
   for (const own of operation.writes) {
     const answer = execute(work, writer, own);
     work.notes.push({ type: "answer", session, generation, zxid: work.meta.zxid, answer });
@@ -76,7 +78,7 @@ function dispatch(
       return { lifetimes: renewLeases(context, operation.ids, operation.sentAt, signer) };
     case "import-nodes": {
       checkImporting(work, true);
-      const errors = operation.nodes.map((node, index) => [index, importNode(work, node, context.version)] as const);
+      const errors = operation.nodes.map((node, index) => [index, importNode(work, node, context)] as const);
       return { skipped: errors.filter(([, error]) => error !== ERROR.OK) };
     }
     case "import-begin":

@@ -1,6 +1,7 @@
 /** The jobs that keep the price of a write independent of the data that its nodes hold. */
 import { ALL_NAMES, deleteBytes, namesIn, type Spend } from "@narses/coordination/machine";
 import { backlog, type Job } from "./backlog.ts";
+import { behavioursOf } from "./behaviours.ts";
 import {
   DISCARDED,
   INLINE_BYTES,
@@ -17,7 +18,7 @@ import { BUILT_IN } from "./writes.ts";
 
 /** Call this before each operation. The first one under version 3 of the rules starts to convert the older nodes. */
 export function keepDataApart(context: Context, { meta }: Work): void {
-  if (context.version < 3 || meta.keepsDataApart) return;
+  if (!behavioursOf(context).keepsDataApart || meta.keepsDataApart) return;
   meta.keepsDataApart = true;
   if (meta.nodes > BUILT_IN.length) backlog.add(context, undefined, { type: "move-data", from: "" });
 }

@@ -1,8 +1,9 @@
 /** Creates the first tree, and takes over one from ZooKeeper. Zxids never go back. */
 import { AppRejection, type AppStore } from "narses";
 import { OPEN_ACL, storedAcl } from "./acl.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { blankNode, nodeAt, saveNode, sizeOf, storeData } from "./nodes.ts";
-import type { ImportedNode } from "./operations.ts";
+import type { Context, ImportedNode } from "./operations.ts";
 import { isValidPath, parentOf } from "./paths.ts";
 import { ERROR, PERMISSION } from "./vocabulary.ts";
 import { saveMeta, type Meta, type Work } from "./work.ts";
@@ -28,7 +29,7 @@ export function beginImport({ meta }: Work): void {
 }
 
 /** Stores a node with the fields that it had, and returns an error code. Its parent must have been imported. */
-export function importNode(work: Work, { path, data, acl: given, stat }: ImportedNode, rules: number): number {
+export function importNode(work: Work, { path, data, acl: given, stat }: ImportedNode, context: Context): number {
   const { store, meta } = work;
   if (!isValidPath(path)) return ERROR.BAD_ARGUMENTS;
   const acl = storedAcl(given, []);
@@ -37,13 +38,14 @@ export function importNode(work: Work, { path, data, acl: given, stat }: Importe
   if (acl === undefined) return ERROR.INVALID_ACL;
   if (parent === undefined) return ERROR.NO_NODE;
   const added = sizeOf({ path, data, acl }) - (old === undefined ? 0 : sizeOf(old));
-  if ((old === undefined || rules > 1) && added > 0 && meta.bytes + added > meta.quotaBytes)
-    return ERROR.QUOTA_EXCEEDED;
+  const does = behavioursOf(context);
+  const isCounted = old === undefined || does.countsReimportedNodes;
+  if (isCounted && added > 0 && meta.bytes + added > meta.quotaBytes) return ERROR.QUOTA_EXCEEDED;
   const { czxid, mzxid, pzxid, ctime, mtime, version, aversion } = stat;
   const before = old ?? blankNode(path, acl, 0, 0);
   // Clients see twice the counter in 32 bits, so the sum turns negative after 2^30 creates.
   const doubled = stat.cversion + stat.numChildren;
-  const creates = rules > 1 ? doubled >>> 1 : Math.floor(doubled / 2);
+  const creates = does.importsLargeCounters ? doubled >>> 1 : Math.floor(doubled / 2);
   const history = { czxid, mzxid, pzxid, ctime, mtime, version, aversion, creates };
   saveNode(work, { ...before, ...history, acl, data: storeData(work, before, data) }, old);
   if (old === undefined) saveNode(work, { ...parent, children: parent.children + 1 }, parent);

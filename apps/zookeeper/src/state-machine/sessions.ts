@@ -16,6 +16,7 @@ import {
   type Spend,
 } from "@narses/coordination/machine";
 import { AppRejection, defineTable, type Table } from "narses";
+import { behavioursOf } from "./behaviours.ts";
 import { busy, deleteOrMark, endingOf, mayEnd } from "./endings.ts";
 import { ownsSession } from "./grants.ts";
 import { nodeNamed, removeNode, type TreeNode } from "./nodes.ts";
@@ -51,9 +52,10 @@ export function open(context: Context, { meta }: Work, operation: OperationOf<"o
   const { session, passwordHash, timeoutMs, sentAt } = operation;
   if (sessions.get(context.store, session) !== undefined || endingOf(meta, session) !== undefined)
     throw new AppRejection("SESSION_EXISTS", "a session has this id already");
-  if (context.version > 1 && passwordHash.length > PASSWORD_HASH_BYTES)
+  const { limitsSessions } = behavioursOf(context);
+  if (limitsSessions && passwordHash.length > PASSWORD_HASH_BYTES)
     throw new AppRejection("OPERATION_INVALID", `the hash of a password has ${PASSWORD_HASH_BYTES} bytes`);
-  if (context.version > 1 && meta.sessions >= SESSIONS_MAX)
+  if (limitsSessions && meta.sessions >= SESSIONS_MAX)
     throw new AppRejection(
       "TOO_MANY_SESSIONS",
       `the cluster has ${SESSIONS_MAX} sessions, which is the most; close some`,
@@ -100,14 +102,15 @@ function deleteEphemerals(context: Context, work: Work, session: string, spend: 
 
 /** Returns false if the session stays, because its party has too many unfinished endings. */
 function end(context: Context, work: Work, session: string, cause: "closed" | "expired"): boolean {
-  const owner = context.version > 2 ? (getLease(context.store, session)?.owner ?? "") : "";
+  const { endsSessionsAtOnce } = behavioursOf(context);
+  const owner = endsSessionsAtOnce ? (getLease(context.store, session)?.owner ?? "") : "";
   if (!mayEnd(context.store, work.meta, session, owner)) return false;
   if (cause === "expired") work.notes.push({ type: "expired", session });
   sessions.delete(context.store, session);
   removeLease(context.store, session);
   work.meta.sessions--;
   work.meta.zxid++;
-  if (context.version > 2) deleteOrMark(context, work, session, owner);
+  if (endsSessionsAtOnce) deleteOrMark(context, work, session, owner);
   else if (!deleteEphemerals(context, work, session, budgetOf(context, "sessions"))) cleanUps.add(context, session);
   return true;
 }

@@ -1,6 +1,7 @@
 /** Executes the writes of a session. The checks run in ZooKeeper's order, so the same error wins. */
 import type { Signer } from "@narses/coordination/machine";
 import { storedAcl, allows } from "./acl.ts";
+import type { Behaviours } from "./behaviours.ts";
 import { busy, endingOf } from "./endings.ts";
 import { isShared, mayChange, mayCreate, withLastingAncestor } from "./grants.ts";
 import { addNode, blankNode, nodeAt, removeNode, saveNode, sizeOf, statOf, storeData, type TreeNode } from "./nodes.ts";
@@ -22,8 +23,7 @@ export interface Writer {
   /** The super user passes every ACL, but not the grants. */
   readonly isSuper: boolean;
   readonly signer: Signer;
-  /** The version of the rules. */
-  readonly rules: number;
+  readonly does: Behaviours;
   readonly charge: Context["charge"];
 }
 
@@ -84,7 +84,7 @@ function create(work: Work, writer: Writer, request: Create): Answer {
   if (existing !== undefined) return failure(ERROR.NODE_EXISTS);
   // This comes late, because clients create every ancestor of their path and expect "node exists".
   if (!mayCreate(writer.signer, path, request)) return failure(ERROR.NO_AUTH);
-  const isContested = writer.rules > 2 && isShared(writer.signer, parent.path);
+  const isContested = writer.does.guardsQueues && isShared(writer.signer, parent.path);
   if (isContested && jumpsQueue(parent, childOf(path), number)) return failure(ERROR.NO_AUTH);
   if (parent.owner !== "") return failure(ERROR.NO_CHILDREN_FOR_EPHEMERALS);
   if (exceedsQuota(work, sizeOf({ path, data, acl }))) return failure(ERROR.QUOTA_EXCEEDED);
@@ -104,7 +104,7 @@ function remove(work: Work, writer: Writer, path: string, version: number): Answ
   const node = nodeAt(work.store, path);
   if (node === undefined) return failure(ERROR.NO_NODE);
   const isGranted = mayChange(work.store, writer.signer, node);
-  if (!isGranted && writer.rules < 3) return failure(ERROR.NO_AUTH);
+  if (!isGranted && !writer.does.checksNodeBeforeDenial) return failure(ERROR.NO_AUTH);
   if (version !== -1 && version !== node.version) return failure(ERROR.BAD_VERSION);
   if (node.children > 0) return failure(ERROR.NOT_EMPTY);
   // This comes last, so that a client that has lost a race gets the answer that it expects.
@@ -142,7 +142,7 @@ function setAcl(work: Work, writer: Writer, { path, version, acl: requested }: P
 function executePart(work: Work, writer: Writer, part: Part): Answer {
   if ("acl" in part) writer.charge?.(part.acl.length * (1 + writer.identities.length));
   if (part.type === "create")
-    return create(work, writer, writer.rules > 2 ? withLastingAncestor(writer.signer, part) : part);
+    return create(work, writer, writer.does.makesAncestorsLast ? withLastingAncestor(writer.signer, part) : part);
   if (part.type === "delete") return remove(work, writer, part.path, part.version);
   if (!isValidPath(part.path)) return failure(ERROR.BAD_ARGUMENTS);
   if (part.type === "set-data") return setData(work, writer, part);

@@ -21,8 +21,8 @@ import {
   type Runner,
 } from "@narses/cli";
 import { fingerprintOf, signingInput, type Approval, type Electorate } from "../machine/approvals.ts";
+import { BACKLOG_VERSION, behavioursOf } from "../machine/behaviours.ts";
 import { lifetimesOf, parseGrants, type Grants, type GrantTerms } from "../machine/grants.ts";
-import { BACKLOG_VERSION } from "../machine/lanes.ts";
 import { OLD_RULES, pendingIn, powersOf } from "../machine/notices.ts";
 import { GRANTS_QUESTION, type GrantsAnswer } from "../machine/service-machine.ts";
 import { addGrantOptions, checked, extendParties, repeated, type GrantFlags } from "./grant-options.ts";
@@ -104,10 +104,8 @@ async function plan(
     throw usage(`${problem}; ${advice}`, "member");
   }
   const proposal = checked("the proposal", () => parseGrants(draft, terms));
-  if (
-    lifetimesOf(proposal.parties).length > 0 &&
-    (connection.epochs.current.cluster.appVersion ?? 1) < BACKLOG_VERSION
-  ) {
+  const { appVersion: version = 1 } = connection.epochs.current.cluster;
+  if (lifetimesOf(proposal.parties).length > 0 && !behavioursOf({ version }).knowsLifetimes) {
     const problem = `--lifetimes needs version ${BACKLOG_VERSION} of the rules`;
     throw new CommandError("APP_VERSION", EXIT.setup, `${problem}; run \`${program} cluster plan FILE --upgrade\``);
   }

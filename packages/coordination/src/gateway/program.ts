@@ -18,7 +18,7 @@ import {
   VERIFY_DESCRIPTION,
   type Register,
 } from "@narses/cli";
-import { GRANTS_VERSION } from "../machine/grants.ts";
+import { GRANTS_VERSION } from "../machine/behaviours.ts";
 import { grantsCheckOf } from "./check-grants.ts";
 import { addDev } from "./dev-command.ts";
 import { addGateway } from "./gateway-command.ts";

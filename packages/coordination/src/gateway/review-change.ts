@@ -1,7 +1,7 @@
 /** Tells those who plan and sign a reconfiguration what it would break in a service. */
 import { plural, replicaState, type Product } from "@narses/cli";
 import { NarsesError } from "@narses/core";
-import { GRANTS_VERSION } from "../machine/grants.ts";
+import { behavioursOf, GRANTS_VERSION } from "../machine/behaviours.ts";
 import { LEASE_LAG_MS_MAX, LEASES } from "../machine/leases.ts";
 import type { Service } from "./service.ts";
 
@@ -34,9 +34,10 @@ export function changeReviewOf({ ownedLease }: Service): Review {
   return async (current, next, client) => {
     const oldGateways = "a gateway of an earlier release cannot run the new rules, so upgrade every gateway first";
     const oldBackups = "an older backup restores the old rules, so take a new one after the switch";
-    const { appVersion = 1 } = current;
-    if (appVersion >= GRANTS_VERSION) return (next.appVersion ?? 1) > appVersion ? [oldGateways, oldBackups] : [];
-    if ((next.appVersion ?? 1) < GRANTS_VERSION) {
+    const { appVersion: version = 1 } = current;
+    const { appVersion: nextVersion = 1 } = next;
+    if (behavioursOf({ version }).knowsGrants) return nextVersion > version ? [oldGateways, oldBackups] : [];
+    if (!behavioursOf({ version: nextVersion }).hasLastingTimers) {
       const addsBudget = current.parameters.workMax === undefined && next.parameters.workMax !== undefined;
       const problem = "under version 1 of the rules, a timer that exceeds workMax stays dead";
       return addsBudget ? [`${problem}. Switch to version ${GRANTS_VERSION} first, or in the same step`] : [];

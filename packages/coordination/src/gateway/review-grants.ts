@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { NarsesError, type ClusterConfig } from "@narses/core";
 import type { MemberFile } from "@narses/host";
-import { foundersIn, GRANTS_VERSION, lifetimesOf, type GrantTerms } from "../machine/grants.ts";
-import { BACKLOG_VERSION } from "../machine/lanes.ts";
+import { behavioursOf } from "../machine/behaviours.ts";
+import { foundersIn, lifetimesOf, type GrantTerms } from "../machine/grants.ts";
 import { checked } from "./grant-options.ts";
 
 type Founder = Pick<MemberFile, "name" | "adminKey"> & Partial<Pick<MemberFile, "clientKeys">>;
@@ -21,8 +21,9 @@ export function reviewGrants(
 ): [name: string, value: string][] {
   const parties = checked("the genesis", () => foundersIn(genesis, terms));
   if (parties.length === 0) throw refusal("the cluster file has no grants, so any one party could change all data");
-  const needed = lifetimesOf(parties).length > 0 ? BACKLOG_VERSION : GRANTS_VERSION;
-  if (appVersion < needed) throw refusal("the cluster file has grants, but names rules that ignore them");
+  const does = behavioursOf({ version: appVersion });
+  const areEnforced = lifetimesOf(parties).length > 0 ? does.knowsLifetimes : does.knowsGrants;
+  if (!areEnforced) throw refusal("the cluster file has grants, but names rules that ignore them");
   const own = parties.find((party) => party.name === name);
   if (own === undefined || !isDeepStrictEqual(own.keys.toSorted(), [adminKey, ...clientKeys].sort()))
     throw refusal(`the grants do not list exactly your keys for ${name}`);

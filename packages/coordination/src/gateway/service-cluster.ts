@@ -6,7 +6,7 @@ import { createKeyFile, generateSeed, loadKeyFile, signingKeyFromSeed } from "@n
 import { createClusterWith, loadCluster, type CreateClusterOptions, type CreatedCluster } from "@narses/host";
 import { plural } from "@narses/cli";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
-import { GRANTS_VERSION } from "../machine/grants.ts";
+import { GRANTS_VERSION } from "../machine/behaviours.ts";
 import type { Service } from "./service.ts";
 
 const PARAMETERS: CreateClusterOptions["parameters"] = {

@@ -1,9 +1,6 @@
 /** The grants say which keys belong to each party, and what they may do. Blocks store the texts of these refusals. */
 import { AppRejection, type AppReader, type AppStore } from "@narses/core";
 
-/** The version of a service's rules from which it knows grants. */
-export const GRANTS_VERSION = 2;
-
 /** The longest prefix of a grant. A stored name keeps more than this of its key, so a check needs only the name. */
 const PREFIX_BYTES_MAX = 192;
 /** The most prefixes of all parties together. Grants with more are refused. */

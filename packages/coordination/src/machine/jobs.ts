@@ -4,6 +4,7 @@
  * rules use these queues, and later ones use `backlog.ts`.
  */
 import type { OperationContext, OrderedReader } from "@narses/core";
+import { behavioursOf } from "./behaviours.ts";
 import { WeighingStore } from "./effort.ts";
 
 /** The units of work, such as deleted keys, that one budget allows in a slot. All replicas must use the same value. */
@@ -71,8 +72,8 @@ export function defineJobQueue<Job, Op>(name: string, operation: Op): TimedQueue
     },
     run({ store, time, schedule, version }, work) {
       const [first, oldEnd] = boundsIn(store);
-      // Version 1 of the rules loses the jobs that `work` adds, and its blocks must replay unchanged.
-      const end = (): number => (version === 1 ? oldEnd : boundsIn(store)[1]);
+      const { keepsAddedJobs } = behavioursOf({ version });
+      const end = (): number => (keepsAddedJobs ? boundsIn(store)[1] : oldEnd);
       for (let index = first; index < end(); index++) {
         const isTired = store instanceof WeighingStore && store.isTired();
         const job = store.get(jobKey(index)) as Job;

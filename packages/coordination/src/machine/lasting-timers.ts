@@ -6,9 +6,9 @@
  * Nothing is caught here. So replicas report each failure, and a run that exceeds the budget of work is covered too.
  */
 import type { AppStore, OperationContext } from "@narses/core";
+import { behavioursOf } from "./behaviours.ts";
 import { WeighingStore } from "./effort.ts";
 import { SLOT_WORK_MAX } from "./jobs.ts";
-import { BACKLOG_VERSION } from "./lanes.ts";
 
 /** A failed timer runs again after this long. All replicas must use the same value. */
 const RETRY_MS = 1_000;
@@ -71,7 +71,7 @@ export function withLastingTimers<Op>(
   const own = timer === undefined ? undefined : planOf(timer);
   if (timer !== undefined && own?.setsAside === true) {
     // The leases recognise a service by the class of its store.
-    const weighing = context.version < BACKLOG_VERSION ? store : new WeighingStore(store, EFFORT_MAX);
+    const weighing = behavioursOf(context).hasLanes ? new WeighingStore(store, EFFORT_MAX) : store;
     timers[timer]?.setAside?.({ ...context, store: weighing });
     set(timer, { at: time, carefulRuns: SLOT_WORK_MAX });
     return null;

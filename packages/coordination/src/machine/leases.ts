@@ -7,6 +7,7 @@ import {
   type OperationContext,
   type OrderedReader,
 } from "@narses/core";
+import { behavioursOf } from "./behaviours.ts";
 import { ALL_NAMES, namesIn } from "./byte-keys.ts";
 import {
   COMMON_LIST,
@@ -21,7 +22,6 @@ import {
   type DueLease,
 } from "./due-leases.ts";
 import type { WeighingStore } from "./effort.ts";
-import { GRANTS_VERSION } from "./grants.ts";
 import type { Spend } from "./jobs.ts";
 import { hasLanes, laneOf } from "./lanes.ts";
 import { advanceLeaseClock, LEASE_TICK_MS } from "./lease-clock.ts";
@@ -76,7 +76,7 @@ const inLane = (context: Context, lease: Lease): Lease =>
  */
 function startOf(context: Context, sentAt: number): number {
   const lagMs = Math.max(0, sentAt - context.time);
-  if ((context.version ?? 1) < GRANTS_VERSION) return advanceLeaseClock(context) + Math.min(VERSION_1_LAG_MS, lagMs);
+  if (!behavioursOf(context).addsWholeLag) return advanceLeaseClock(context) + Math.min(VERSION_1_LAG_MS, lagMs);
   if (lagMs > LEASE_LAG_MS_MAX)
     throw new AppRejection(
       "CLOCK_AHEAD",

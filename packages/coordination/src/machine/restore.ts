@@ -1,6 +1,6 @@
 /** Keeps a service's revision from going back when a cluster is restored from a backup. */
 import type { OperationContext } from "@narses/core";
-import { GRANTS_VERSION } from "./grants.ts";
+import { behavioursOf } from "./behaviours.ts";
 
 /** No cluster makes this many revisions in a millisecond. All replicas must use the same value. */
 const REVISIONS_PER_MS_MAX = 100;
@@ -31,7 +31,8 @@ export function adoptState(
   const before = meta.cluster;
   meta.cluster = cluster;
   if (before === cluster) return undefined;
-  if (version < GRANTS_VERSION) return before === null ? undefined : counterAfterRestore(counter, time);
+  if (!behavioursOf({ version }).noticesEveryRestore)
+    return before === null ? undefined : counterAfterRestore(counter, time);
   // A backup from before the first gateway names no cluster, so only the cluster file shows that restore.
   const backupTime = membership?.cluster?.backupTime;
   if (before === null && backupTime === undefined) return undefined;

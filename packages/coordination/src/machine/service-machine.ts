@@ -11,8 +11,8 @@ import {
 } from "@narses/core";
 import { approve, ballotIn, type Approval, type Ballot, type Electorate } from "./approvals.ts";
 import { BACKLOG_TIMER, paced, setJobAside, type Backlog } from "./backlog.ts";
-import { foundersIn, GRANTS_VERSION, partiesIn, saveParties, type Grants, type GrantTerms } from "./grants.ts";
-import { BACKLOG_VERSION } from "./lanes.ts";
+import { BACKLOG_VERSION, behavioursOf, GRANTS_VERSION } from "./behaviours.ts";
+import { foundersIn, partiesIn, saveParties, type Grants, type GrantTerms } from "./grants.ts";
 import { planRevival, withLastingTimers, type LastingTimers } from "./lasting-timers.ts";
 import { LEASE_TIMERS } from "./leases.ts";
 import { OLD_RULES, pendingIn, powersOf } from "./notices.ts";
@@ -123,9 +123,10 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
 
   function applyChecked(operation: Op, context: OperationContext<Op>): Result {
     const signer = new Signer(context, terms);
-    if (context.version >= GRANTS_VERSION) check(operation, context, signer);
+    const does = behavioursOf(context);
+    if (does.knowsGrants) check(operation, context, signer);
     const execute = (): Result => service.apply(operation, context, signer);
-    const isPaced = context.version >= BACKLOG_VERSION && backlog?.writes.includes(operation.type) === true;
+    const isPaced = does.hasBacklog && backlog?.writes.includes(operation.type) === true;
     return isPaced ? paced(context, signer.owner, execute) : execute();
   }
 
@@ -135,7 +136,8 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     oldestVersion: 1,
     operation: service.operation,
     upgrade(store, version) {
-      if (version !== BACKLOG_VERSION) planRevival(store);
+      const hadLastingTimers = behavioursOf({ version: version - 1 }).hasLastingTimers;
+      if (!hadLastingTimers) planRevival(store);
     },
     genesis(data, store) {
       atOnce(service.genesis(data, store), "genesis must be synchronous");
@@ -144,7 +146,7 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     },
     apply: applyChecked,
     notices({ store, version, membership }) {
-      if (version < GRANTS_VERSION) return [{ kind: "warning", text: OLD_RULES }];
+      if (!behavioursOf({ version }).knowsGrants) return [{ kind: "warning", text: OLD_RULES }];
       const pending =
         membership.cluster === undefined ? [] : pendingIn(ballotIn(store), clusterOf({ membership }), service.program);
       const text = powerIn(store);
@@ -152,20 +154,25 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
       return [...pending, ...own, ...powersOf(partiesIn(store), terms)];
     },
     query: (question: unknown, { store, version }) =>
-      question === GRANTS_QUESTION && version >= GRANTS_VERSION ? answerOf(store) : service.metaOf(store),
+      question === GRANTS_QUESTION && behavioursOf({ version }).knowsGrants ? answerOf(store) : service.metaOf(store),
   });
 
   /** Approvals stay out of the service's schema, so that version 1 refuses them with the result that it always gave. */
   function apply(operation: unknown, context: OperationContext): unknown {
-    if (context.version < GRANTS_VERSION) return earlier.apply(operation as Op, context);
-    const isEarlier = context.version < BACKLOG_VERSION;
-    const rules = isEarlier ? earlier : app;
-    if ((operation as Approval | null)?.type !== "approve-grants")
-      return withLastingTimers(isEarlier ? earlierTimers : timers, context, (lasting) =>
-        rules.apply(operation as Op, lasting),
-      );
+    const does = behavioursOf(context);
+    if (does.knowsGrants && (operation as Approval | null)?.type === "approve-grants")
+      return applyApproval(operation as Approval, context);
+    const rules = does.hasWiderSchema ? app : earlier;
+    const execute = (own: OperationContext): unknown => rules.apply(operation as Op, own);
+    if (!does.hasLastingTimers) return execute(context);
+    return withLastingTimers(does.hasBacklog ? timers : earlierTimers, context, execute);
+  }
+
+  /** Returns whether the proposal has taken effect. */
+  function applyApproval(approval: Approval, context: OperationContext): boolean {
+    const { knowsLifetimes } = behavioursOf(context);
     context.charge?.(SIGNATURE_WORK);
-    const decided = approve(context, clusterOf(context), operation as Approval, isEarlier ? earlierTerms : terms);
+    const decided = approve(context, clusterOf(context), approval, knowsLifetimes ? terms : earlierTerms);
     if (decided === undefined) return false;
     saveParties(context.store, decided.parties);
     atOnce(service.setQuota(context.store, decided.quotaBytes), "setQuota must be synchronous");

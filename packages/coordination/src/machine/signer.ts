@@ -1,8 +1,8 @@
 /** Decides what the key that signed an operation may do. */
 import { toHex, type OperationContext } from "@narses/core";
+import { behavioursOf } from "./behaviours.ts";
 import { prefixRange, textOf, type ByteRange } from "./byte-keys.ts";
-import { GRANTS_VERSION, lifetimesOf, partiesIn, type GrantTerms, type Party } from "./grants.ts";
-import { BACKLOG_VERSION } from "./lanes.ts";
+import { lifetimesOf, partiesIn, type GrantTerms, type Party } from "./grants.ts";
 
 /** The most keys that one operation may delete by range where several parties write. More get the permission error. */
 const SHARED_KEYS_MAX = 1_000;
@@ -43,11 +43,12 @@ export class Signer {
   #sharedKeys = 0;
 
   constructor(context: Pick<OperationContext, "store" | "version" | "timer" | "publicKey">, terms: GrantTerms) {
-    const key = context.version < GRANTS_VERSION || context.timer !== undefined ? undefined : toHex(context.publicKey);
+    const does = behavioursOf(context);
+    const key = does.knowsGrants && context.timer === undefined ? toHex(context.publicKey) : undefined;
     this.#parties = key === undefined ? [] : partiesIn(context.store);
     this.#own = this.#parties.find((party) => isOf(party, key));
     this.#hasPaths = terms.hasPaths === true;
-    const lifetimes = context.version < BACKLOG_VERSION ? [] : lifetimesOf(this.#parties);
+    const lifetimes = does.knowsLifetimes ? lifetimesOf(this.#parties) : [];
     this.#lifetimes = lifetimes.map((prefix) => areaOf(prefixRange(Buffer.from(prefix))));
     this.isBound = this.#parties.length > 0;
     this.party = this.#own?.name;

@@ -4,6 +4,7 @@
  */
 import { attachedNames, budgetOf, defineJobQueue, detach, namesIn, type Spend } from "@narses/coordination/machine";
 import type { SessionJob } from "../backlog.ts";
+import { behavioursOf } from "../behaviours.ts";
 import { finishSession, removeSession } from "../endings.ts";
 import { deleteEntry, entryNamed, putEntry, valueOf } from "../entries.ts";
 import { delayLock, startLockDelay, undelay } from "../lock-delays.ts";
@@ -36,7 +37,7 @@ function release(work: Work, { lease, deletes, delay }: Extract<Job, { type: "re
 function endTied(work: Work, { ties, before }: Extract<Job, { type: "end" }>, spend: Spend): boolean {
   for (const lease of namesIn(work.store, ties, { from: "", to: before })) {
     if (!spend()) return false;
-    const end = work.context.version > 2 ? finishSession : endInSteps;
+    const end = behavioursOf(work.context).endsSessionsAtOnce ? finishSession : endInSteps;
     end(work, work.store.get(ties + lease) as string, spend);
   }
   return true;

@@ -21,6 +21,7 @@ import {
   type StoredBytes,
 } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
+import { behavioursOf } from "../behaviours.ts";
 import { leaseBytes, type Meta } from "../meta.ts";
 import type { Context, Operation, Outcome, Span, Txn } from "../operations.ts";
 import { deleteKey, headOf, keyNamed, LIVE, recordId, workFor } from "../records.ts";
@@ -137,7 +138,10 @@ export function endLease(context: Context, meta: Meta, lease: string): boolean {
   removeLease(context.store, lease);
   const start: Progress = { step: 0, deleted: 0, from: "" };
   // A job takes smaller steps than the timer of the leases does, so a lease that needs one leaves all its keys to it.
-  const isLeftToJob = context.version > 1 && context.timer !== undefined && exceedsOneSlot(context.store, lease);
+  const isLeftToJob =
+    behavioursOf(context).leavesLargeLeasesToJobs &&
+    context.timer !== undefined &&
+    exceedsOneSlot(context.store, lease);
   const rest = isLeftToJob ? start : deleteSome(context, meta, lease, start);
   if (typeof rest === "number") return rest > 0;
   jobs.add(context, { ...rest, lease });
@@ -146,11 +150,11 @@ export function endLease(context: Context, meta: Meta, lease: string): boolean {
 }
 
 /** Ends an operation that may have written the next revision. A job may still have to finish that revision. */
-export function closeRevision({ version }: Context, meta: Meta, wrote: boolean): Outcome {
+export function closeRevision(context: Context, meta: Meta, wrote: boolean): Outcome {
   if (!wrote) return { revision: meta.revision };
   if (!hasOwnJob(meta)) return { revision: ++meta.revision, wrote };
   const revision = meta.revision + 1;
-  if (version > 1) Object.assign(meta, { revision, deletingAt: revision });
+  if (behavioursOf(context).showsDeletionsAtOnce) Object.assign(meta, { revision, deletingAt: revision });
   return { revision, wrote, isPending: true };
 }
 
