@@ -27,6 +27,8 @@ const OPERATIONS_IN_FLIGHT = 4;
 /** A bundle needs this much besides the key and the value. */
 const BUNDLE_OVERHEAD_BYTES = 4_096;
 const RECORDS_PER_TURN = 10_000;
+/** A snapshot cannot show whether etcd went on writing, so the import skips more revisions than clients can have seen. */
+const BUMP_DEFAULT = 1_000_000_000;
 const BUMP_MAX = 2 ** 46;
 
 interface Flags extends ClientFlags {
@@ -153,13 +155,10 @@ async function importSnapshot(context: CommandContext, path: string, flags: Flag
 }
 
 export function addImport(command: Command, runner: Runner): void {
-  const bump = "skip N revisions; use it if etcd went on writing after the snapshot, so that revisions never go back";
+  const bump = "skip N revisions, so that none goes back if etcd went on writing after the snapshot";
   addClusterOptions(command, { signs: true })
-    .option("--bump-revision <N>", bump, integerOption(0, BUMP_MAX), 0)
+    .option("--bump-revision <N>", bump, integerOption(0, BUMP_MAX), BUMP_DEFAULT)
     .option("--skip-hash-check", "accept a file without a hash, such as a copy of member/snap/db");
-  examples(command, [
-    "narses-etcd import snapshot.db --dir ./etcd",
-    "narses-etcd import last-night.db --dir ./etcd --bump-revision 1000000000",
-  ]);
+  examples(command, ["narses-etcd import snapshot.db --dir ./etcd"]);
   runner.run(command, (context, args, flags: Flags) => importSnapshot(context, argument(args, 0), flags));
 }

@@ -59,7 +59,8 @@ test("a snapshot that exceeds the quota or is damaged is refused, and fits once 
   expect(tooLarge).toMatchObject({ status: 4, stderr: expect.stringContaining("--quota-backend-bytes") });
   await run("grants", "plan", proposal, "--quota-bytes", "100000000", "--dir", directory);
   await run("grants", "approve", proposal, "--home", home, "--dir", directory);
-  expect(await run("import", path, "--dir", directory)).toMatchObject({ status: 0 });
+  const { stdout } = await run("import", path, "--dir", directory, "--json");
+  expect(JSON.parse(stdout)).toMatchObject({ revision: Number(RANGE.header.revision) + 1_000_000_001 });
   writeFileSync(path, SNAPSHOT.subarray(0, -1));
   expect(await run("import", path, "--dir", directory)).toMatchObject({ status: 7 });
 });
