@@ -6,7 +6,7 @@ import { ZOOKEEPER } from "./zookeeper-service.ts";
 const EPILOGUE = `
 Exit status:
   0 done            1 defect              2 wrong usage          3 cluster file, key, port or data directory
-  4 refused         5 cluster unreachable 6 does not verify      7 some nodes were not imported
+  4 refused         5 cluster unreachable 6 does not verify      7 the copy may be incomplete
   130 interrupted
 
 Start here:

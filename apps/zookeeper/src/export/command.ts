@@ -7,6 +7,7 @@ import {
   addClusterOptions,
   argument,
   examples,
+  EXIT,
   plural,
   usage,
   withConnection,
@@ -93,13 +94,14 @@ export function addExport(command: Command, runner: Runner): void {
       throw error;
     });
     const { nodes, ephemerals, sessions, zxid } = report;
-    if (sessions > 0)
-      context.output.note(`warning: the tree has ${plural(sessions, "open session")}, and the copy lacks later writes`);
     const lines = [
       `Exported ${plural(nodes, "node")} at zxid 0x${zxid.toString(16)}, and left out ${plural(ephemerals, "ephemeral node")}.`,
-      `Give each ZooKeeper server a copy of ${directory} as its dataDir.`,
+      sessions === 0
+        ? `Give each ZooKeeper server a copy of ${directory} as its dataDir.`
+        : `The tree has ${plural(sessions, "open session")}, whose later writes the copy lacks. Stop the clients, and export again.`,
     ];
     context.output.result({ directory, ...report }, lines.join("\n"));
-    return undefined;
+    // The copy stays, so that a party which keeps a session open cannot stop the others from leaving.
+    return sessions === 0 ? EXIT.ok : EXIT.input;
   });
 }

@@ -53,13 +53,20 @@ class Report {
     if (this.missed++ < LISTED_MAX) this.notCopied.push({ path, reason });
   }
 
+  get isComplete(): boolean {
+    return this.missed === 0 && !this.wasChanging;
+  }
+
   get text(): string {
     return [
       `Imported ${plural(this.nodes, "node")}, and left out ${plural(this.ephemerals, "ephemeral node")}.`,
       `The tree is at zxid 0x${this.zxid.toString(16)}.`,
       "Containers and TTL nodes are ordinary nodes now, because ZooKeeper does not show clients the difference.",
       ...(this.wasChanging
-        ? ["ZooKeeper had other writes or sessions meanwhile, so the copy may be inconsistent."]
+        ? [
+            "ZooKeeper had other writes or sessions meanwhile, so the copy may be inconsistent.",
+            "Stop its clients, wait until their sessions have ended, and import into a new cluster.",
+          ]
         : []),
       ...(this.missed > 0 ? [`Not copied, with everything below: ${plural(this.missed, "node")}`] : []),
       ...this.notCopied.map(({ path, reason }) => `  ${JSON.stringify(path)}: ${reason}`),
@@ -138,7 +145,7 @@ async function importTree(context: CommandContext, address: string, flags: Flags
       copy(context, connection, source),
     );
     output.result({ ...report }, report.text);
-    return report.missed === 0 ? EXIT.ok : EXIT.input;
+    return report.isComplete ? EXIT.ok : EXIT.input;
   } catch (error) {
     throw signal.aborted ? signal.reason : error;
   } finally {

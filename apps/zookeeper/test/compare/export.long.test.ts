@@ -34,7 +34,8 @@ test.runIf(hasPrograms("zookeeper-java"))("a tree moves to ZooKeeper and back wi
   );
   const data = join(temporaryDirectory(), "data");
   expect(await run("export", data, "--dir", temporaryDirectory())).toBe(3);
-  expect(await run("export", data, "--dir", directory)).toBe(0);
+  // The client's session is still open.
+  expect(await run("export", data, "--dir", directory)).toBe(7);
   expect(await run("export", data, "--dir", directory)).toBe(2);
   expect(readdirSync(data)).toEqual(["version-2"]);
 
@@ -52,5 +53,7 @@ test.runIf(hasPrograms("zookeeper-java"))("a tree moves to ZooKeeper and back wi
     await eventually(async () => expect(await real.send(exists(gone))).toMatchObject({ error: -101 }));
 
   // The status 0 says that the large node was copied too.
-  expect(await run("import", `127.0.0.1:${port}`, "--dir", await startLoneReplica())).toBe(0);
+  const again = await startLoneReplica();
+  expect(await run("import", `127.0.0.1:${port}`, "--dir", again)).toBe(0);
+  expect(await run("export", `${data}-again`, "--dir", again)).toBe(0);
 });

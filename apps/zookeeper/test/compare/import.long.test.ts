@@ -24,13 +24,19 @@ async function runImport(port: number, flags: readonly string[], signal = new Ab
   return { status, ...printed };
 }
 
-/** Returns the port of a proxy that calls `interrupt` in the middle of the walk over `MANY`. */
-async function interruptingProxy(port: number, interrupt: (cut: () => void) => void): Promise<number> {
+/** Returns the port of a proxy that calls `interrupt` in the middle of the walk over `MANY`, and awaits it. */
+async function interruptingProxy(port: number, interrupt: (cut: () => void) => unknown): Promise<number> {
   const server = createServer((near) => {
     const far = dial(port);
     for (const socket of [near, far]) socket.on("error", () => undefined);
     near.pipe(far).pipe(near);
-    far.on("data", () => far.bytesRead > 80_000 && interrupt(() => near.destroy()));
+    const onData = (): void => {
+      if (far.bytesRead <= 80_000) return;
+      far.off("data", onData);
+      near.unpipe(far);
+      void Promise.resolve(interrupt(() => near.destroy())).then(() => near.pipe(far));
+    };
+    far.on("data", onData);
   });
   onTestFinished(() => void server.close());
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -110,3 +116,12 @@ test.skipIf(!hasPrograms("zookeeper-java"))(
     expect(next[0]?.zxid).toBeGreaterThan(lastZxid);
   },
 );
+
+test.skipIf(!hasPrograms("zookeeper-java"))("an import fails if ZooKeeper is written to while it is read", async () => {
+  const [realPort, directory] = await Promise.all([startZooKeeper(), startLoneReplica()]);
+  const real = await Client.connect(realPort);
+  await real.must(...["/many", ...MANY].map((path) => create(path, path)));
+  const port = await interruptingProxy(realPort, () => real.must(setData("/many", "later")));
+  const { status, stdout } = await runImport(port, ["--dir", directory, "--json"]);
+  expect([status, JSON.parse(stdout)]).toMatchObject([7, { missed: 0, wasChanging: true }]);
+});
