@@ -115,6 +115,14 @@ test("doctor fails for parties without grants, until they approve the prefixes t
   const joining = await newMembers("cobalt");
   const next = await json("grants", "plan", `${file}.2`, "--dir", homes[0], ...joining.members);
   expect(rowsOf(next.parties).at(-1)).toEqual(["cobalt", ["/cobalt/"], []]);
+
+  const namesake = (await newMembers("acme")).files[0] as string;
+  const another = ["grants", "plan", `${file}.3`, "--dir", homes[0]];
+  expect(await runHere(...another, "--member", namesake)).toMatchObject({ status: 2 });
+  expect(await runHere(...another, `--replace-keys=${joining.files[0]}`)).toMatchObject({ status: 2 });
+  const { adminKey, clientKeys } = await loadMember(namesake);
+  const [replaced] = (await json(...another, "--replace-keys", namesake)).parties;
+  expect(replaced).toMatchObject({ keys: [adminKey, ...clientKeys], prefixes: ["/acme/"] });
 });
 
 test("a cluster with one owner has no parties, and doctor asks for none", async () => {

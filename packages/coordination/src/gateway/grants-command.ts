@@ -1,7 +1,7 @@
 /** `grants`: shows the parties' rights and the quota, and changes them with the approval of f + 1 replicas. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { toHex } from "@narses/core";
-import { loadHome, loadMember } from "@narses/host";
+import { loadHome, loadMember, type MemberFile } from "@narses/host";
 import {
   addClusterOptions,
   argument,
@@ -30,6 +30,7 @@ import type { Service } from "./service.ts";
 
 interface Flags extends ClientFlags, GrantFlags {
   readonly member?: readonly string[];
+  readonly replaceKeys?: readonly string[];
   readonly quotaBytes?: number;
   readonly home: string;
 }
@@ -85,13 +86,28 @@ function show({ output, connection, grants, ballot, power, program, terms }: Run
   output.result({ ...shown, fingerprint: fingerprintOf(shown), pending, power }, lines.join("\n"));
 }
 
+/** A member chooses its own name, so a name alone must not hand it the prefixes of an existing party. */
+async function membersOf({ member = [], replaceKeys = [] }: Flags, { parties }: Grants): Promise<MemberFile[]> {
+  const isKnown = ({ name }: MemberFile): boolean => parties.some((party) => party.name === name);
+  const joining = await Promise.all(member.map(loadMember));
+  const taken = joining.find(isKnown);
+  if (taken !== undefined) {
+    const advice = "to give its prefixes and rights to the keys of this file, pass it with --replace-keys";
+    throw usage(`a party is already named ${taken.name}; ${advice}`, "member");
+  }
+  const replacing = await Promise.all(replaceKeys.map(loadMember));
+  const unknown = replacing.find((own) => !isKnown(own));
+  if (unknown !== undefined) throw usage(`no party is named ${unknown.name}; add it with --member`, "replace-keys");
+  return [...joining, ...replacing];
+}
+
 async function plan(
   { output, connection, flags, grants, program, terms }: Run,
   args: Args,
   repair?: string,
 ): Promise<void> {
   const file = argument(args, 0);
-  const members = await Promise.all((flags.member ?? []).map(loadMember));
+  const members = await membersOf(flags, grants);
   const draft = {
     number: grants.number + 1,
     quotaBytes: flags.quotaBytes ?? grants.quotaBytes,
@@ -109,11 +125,6 @@ async function plan(
     const problem = `--lifetimes needs version ${BACKLOG_VERSION} of the rules`;
     throw new CommandError("APP_VERSION", EXIT.setup, `${problem}; run \`${program} cluster plan FILE --upgrade\``);
   }
-  for (const { name } of members)
-    if (grants.parties.some((party) => party.name === name))
-      output.note(
-        `warning: the party ${name} exists, so this proposal REPLACES its keys with those of the member file`,
-      );
   requireNewFile(file);
   writeFileSync(file, `${JSON.stringify(proposal, undefined, 2)}\n`, { flag: "wx", flush: true });
   const lines = [
@@ -190,7 +201,8 @@ export function addGrants(parent: Command, runner: Runner, service: Service, ter
     },
   );
   addGrantOptions(planning, terms)
-    .option("--member <FILE>", "add the party of this member.json, or replace its keys; may be repeated", repeated)
+    .option("--member <FILE>", "add the party of this member.json; may be repeated", repeated)
+    .option("--replace-keys <FILE>", "replace a party's keys by those of this member.json; may be repeated", repeated)
     .option("--quota-bytes <BYTES>", "set the quota", integerOption(1, Number.MAX_SAFE_INTEGER));
   if (repairing !== undefined) planning.addOption(repairing);
   const home = ["--home <DIR>", "home directory of your replica, whose key signs"] as const;
