@@ -54,6 +54,5 @@ export const CONSUL: Service<GenesisFlags, ServeFlags> = {
   checkCluster: requireAdvertise,
   checksTokens: ({ tokens }) => tokens !== undefined,
   endpointOf: urlOf,
-  hasUserNames: false,
   serve,
 };

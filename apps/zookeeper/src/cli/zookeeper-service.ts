@@ -75,6 +75,5 @@ export const ZOOKEEPER: Service<GenesisFlags, ServeFlags> = {
     command.option("--max-request-bytes <BYTES>", size, integerOption(1_024, 2 ** 31 - 1));
   },
   endpointOf: ({ address }) => formatAddress(address),
-  hasUserNames: false,
   serve,
 };

@@ -17,7 +17,7 @@ export function addTlsOptions(command: Command): Command {
     .option("--tls-key, --key-file <FILE>", "private key of the certificate (PEM)")
     .option("--tls-ca, --trusted-ca-file <FILE>", "admit only clients with a certificate from this authority (PEM)")
     .option("--client-crl-file <FILE>", "refuse the client certificates in this revocation list (PEM or DER)")
-    .option("--client-cert-auth", "treat the common name of a client's certificate as its user name");
+    .option("--client-cert-auth", "require client certificates; etcd takes their common name as the user");
 }
 
 export interface ListenerOptions extends PortOptions {

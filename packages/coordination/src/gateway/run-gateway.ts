@@ -148,8 +148,6 @@ async function startServing(
   options: GatewayOptions,
 ): Promise<RunningGateway & { readonly pages: Pages }> {
   const { home, listener, flags, logger, passphrase } = options;
-  if (flags.clientCertAuth === true && service.hasUserNames === false)
-    logger.warn({}, `--client-cert-auth has no effect on ${service.name}; --tls-ca alone requires client certificates`);
   // The gateway may wait an hour for its replicas, so it first checks what its file shows.
   if (service.checkCluster !== undefined) service.checkCluster(await loadCluster(gatewayFiles(home).cluster), flags);
   const createApp = await service.loadApp();

@@ -65,8 +65,6 @@ export interface Service<GenesisFlags extends object = object, ServeFlags extend
   checkCluster?(cluster: ClusterConfig, flags: Partial<ServeFlags>): void;
   /** Returns whether the service asks every client for a token. TLS then needs no client certificates. */
   checksTokens?(flags: Partial<ServeFlags>): boolean;
-  /** False if the service takes no user names from certificates. `--client-cert-auth` then causes a warning. */
-  readonly hasUserNames?: boolean;
   /** Returns the address in the form that clients take. */
   endpointOf(listener: Listener): string;
   /** Serves clients on the listener, and returns a function that stops serving. */
