@@ -81,8 +81,6 @@ export const USER_LIMITS: Readonly<Record<string, readonly string[]>> = {
     "GATEWAY_CONNECTIONS_MAX",
     "GATEWAY_LISTENERS_MAX",
     "GATEWAY_STALL_MS_MAX",
-    "GATEWAY_KEY_AGE_MS_MAX",
-    "DEFERRALS_MAX",
     "TOKEN_LENGTH_MIN",
     "TOKENS_MAX",
   ],

@@ -90,7 +90,7 @@ describe("the data of release 0.3", () => {
     expect(lines.map((line) => JSON.parse(line))).toMatchObject(
       ["one", order, [3, null, true], "four"].map((event, index) => ({ id: `${index + 1}:0`, event })),
     );
-    expect(await (await submit("order-18", "five")).json()).toMatchObject({ result: 5 });
+    expect(await (await submit("order-18", "five")).json()).toMatchObject({ error: { code: "RULES_OLD" } });
   });
 
   test("etcd keeps its revisions, history and lease", async () => {

@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { cpSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
+import { receiptText } from "@narses/cli";
 import { silentLogger } from "@narses/runtime";
 import { connect, follow, NarsesError, startReplica, type StateMachine } from "narses";
 import { expect } from "vitest";
@@ -14,6 +15,7 @@ import { runCommandLine as ledger } from "../../apps/ledger/src/cli/program.ts";
 import { runCommandLine as narses } from "../../packages/cli/src/command-line.ts";
 import { Site } from "../../packages/cli/test/site.ts";
 import { writeScrubPlace } from "../../packages/host/src/repair/scrub-place.ts";
+import { writeJournal, type JournalEntry } from "../support/key-journal.ts";
 import { until } from "../support/wait.ts";
 
 type Program = typeof narses;
@@ -72,7 +74,7 @@ export class Deployment {
 
   async #createNotes(): Promise<void> {
     const { site } = this;
-    const parameters = "--set checkpointInterval=8 --set logWindow=16 --set pipelineDepth=2 --set idempotencyMs=0";
+    const parameters = "--set checkpointInterval=8 --set logWindow=16 --set pipelineDepth=2";
     await this.run(`init @notes --replicas 1 --port ${await site.port()} ${parameters}`);
     await site.start("notes", { app });
     await site.change("notes", "--set pipelineDepth=3", ["notes/replica-0/replica.key"]);
@@ -80,8 +82,7 @@ export class Deployment {
     for (const keys of [3, 6]) {
       await site.stop();
       await site.start("notes", { app });
-      this.#idempotencyKeys = keys;
-      await this.submitWithKeys("keys");
+      await this.#fillJournal(keys);
       this.#lastNoteSeq = (await site.submit("notes", 10)).seq;
       await site.stable(this.#lastNoteSeq - 7);
       await this.readMirror("mirror");
@@ -91,6 +92,17 @@ export class Deployment {
     await this.run("snapshot save @notes.snapshot --dir @notes");
     await this.run("cluster plan @next.plan --dir @notes --set pipelineDepth=4");
     await this.run("cluster sign @next.plan --dir @notes --home @notes/replica-0");
+  }
+
+  /** Submits further operations, and stores their receipts in a gateway's journal until that has `keys` keys. */
+  async #fillJournal(keys: number): Promise<void> {
+    await using client = await connect(this.#access);
+    const entries: Record<string, JournalEntry> = {};
+    for (; this.#idempotencyKeys < keys; this.#idempotencyKeys++) {
+      const { receipt } = await client.submit(0);
+      entries[`key-${this.#idempotencyKeys}`] = { value: 0, receipt: receiptText(receipt, client.epochs.file) };
+    }
+    await writeJournal(this.site.path("keys"), client.epochs.clusterId, entries);
   }
 
   async #createBank(): Promise<void> {

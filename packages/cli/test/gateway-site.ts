@@ -12,6 +12,23 @@ export interface Served {
   stop(): Promise<unknown>;
 }
 
+interface Reply {
+  readonly status: number;
+  readonly result: number;
+  readonly seq: number;
+  readonly outcomes: readonly Reply[];
+  readonly events: readonly { readonly id: string; readonly event: unknown }[];
+  readonly next: string;
+  readonly more: boolean;
+}
+
+/** Calls a route of a gateway. A body makes it a POST. */
+export async function ask({ url }: Served, path: string, body?: unknown, headers: object = {}): Promise<Reply> {
+  const posting = body !== undefined && { method: "POST", body: JSON.stringify(body) };
+  const response = await fetch(url + path, { ...posting, headers: { "content-type": "application/json", ...headers } });
+  return { ...((await response.json()) as Reply), status: response.status };
+}
+
 export class LogSite extends Site {
   app: StateMachine = logApp;
   readonly #gateways: Served[] = [];

@@ -4,30 +4,14 @@ import { logApp } from "@narses/core";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { until } from "../../../test/support/wait.ts";
 import { follow } from "../../narses/src/index.ts";
-import { LogSite, type Served } from "./gateway-site.ts";
+import { ask, LogSite, type Served } from "./gateway-site.ts";
 
 let site: LogSite;
 beforeEach(() => void (site = new LogSite()));
 afterEach(() => site.close());
 
-interface Reply {
-  readonly status: number;
-  readonly result: number;
-  readonly seq: number;
-  readonly outcomes: readonly Reply[];
-  readonly events: readonly { readonly id: string; readonly event: unknown }[];
-  readonly next: string;
-  readonly more: boolean;
-}
-
-async function ask({ url }: Served, path: string, body?: unknown, headers: object = {}): Promise<Reply> {
-  const posting = body !== undefined && { method: "POST", body: JSON.stringify(body) };
-  const response = await fetch(url + path, { ...posting, headers: { "content-type": "application/json", ...headers } });
-  return { ...((await response.json()) as Reply), status: response.status };
-}
-
-test("each token's key has its own idempotency keys, in the journal and then across gateways", async () => {
-  await site.createCluster({ parameters: { idempotencyMs: 0 } });
+test("each token's key has its own idempotency keys, also across gateways", async () => {
+  await site.createCluster();
   const keys = [await site.ok("key new @a.key"), await site.ok("key new @b.key")];
   const users = ["a", "b", "c"].map((name) => name.repeat(24));
   writeFileSync(site.path("tokens"), `writer ${users[0]} a.key\nwriter ${users[1]} b.key\nwriter ${users[2]}`, {
@@ -38,11 +22,8 @@ test("each token's key has its own idempotency keys, in the journal and then acr
       users.map((user) => ask(at, path, message, { authorization: `Bearer ${user}`, "idempotency-key": key })),
     );
   const first = await site.serve("--tokens @tokens");
-  const old = await submitAll(first, "old");
-  await site.change("log", "--set idempotencyMs=600000");
   const fresh = await submitAll(first, "new");
-  expect([...old, ...fresh].map(({ result }) => result).sort((a, b) => a - b)).toEqual([1, 2, 3, 4, 5, 6]);
-  expect(await submitAll(first, "old")).toEqual(old);
+  expect(fresh.map(({ result }) => result).sort((a, b) => a - b)).toEqual([1, 2, 3]);
 
   const second = await site.serve("--tokens @tokens --state @second");
   expect(await submitAll(second, "new")).toEqual(fresh);
@@ -63,42 +44,39 @@ test("each token's key has its own idempotency keys, in the journal and then acr
   }
 });
 
-test.each([0, 600_000])(
-  "the largest batch can be repeated and read in pages, with idempotencyMs %i",
-  async (idempotencyMs) => {
-    await site.createCluster({ replicas: 1, parameters: { idempotencyMs } });
-    const gateway = await site.serve();
-    const start = await ask(gateway, "/events?limit=1");
-    const entries = Array.from({ length: 100 }, (_, i) => ({
-      operation: `${i}`.padEnd(10_000),
-      idempotencyKey: `k${i}`,
-    }));
-    const half = await ask(gateway, "/submit-many", entries.slice(0, 50));
-    const { outcomes } = await ask(gateway, "/submit-many", entries);
-    expect(outcomes.slice(0, 50)).toEqual(half.outcomes);
-    expect(await ask(gateway, "/submit-many", [...entries, { operation: 1 }])).toMatchObject({ status: 400 });
-    const mixed = await ask(gateway, "/submit-many", [{ operation: 1, idempotencyKey: "k0" }, entries[1]]);
-    expect(mixed).toMatchObject({ status: 200, outcomes: [{ status: 409 }, outcomes[1]] });
-    expect((await ask(gateway, "/query", null)).result).toBe(100);
+test("the largest batch can be repeated and read in pages", async () => {
+  await site.createCluster({ replicas: 1 });
+  const gateway = await site.serve();
+  const start = await ask(gateway, "/events?limit=1");
+  const entries = Array.from({ length: 100 }, (_, i) => ({
+    operation: `${i}`.padEnd(10_000),
+    idempotencyKey: `k${i}`,
+  }));
+  const half = await ask(gateway, "/submit-many", entries.slice(0, 50));
+  const { outcomes } = await ask(gateway, "/submit-many", entries);
+  expect(outcomes.slice(0, 50)).toEqual(half.outcomes);
+  expect(await ask(gateway, "/submit-many", [...entries, { operation: 1 }])).toMatchObject({ status: 400 });
+  const mixed = await ask(gateway, "/submit-many", [{ operation: 1, idempotencyKey: "k0" }, entries[1]]);
+  expect(mixed).toMatchObject({ status: 200, outcomes: [{ status: 409 }, outcomes[1]] });
+  expect((await ask(gateway, "/query", null)).result).toBe(100);
 
-    // The first gateway has the events in memory, and the second reads them from the replica.
-    for (const at of [gateway, await site.serve("--forward-only")]) {
-      const read: unknown[] = [];
-      for (let page = start; read.length < 100 || page.more;) {
-        page = await ask(at, `/events?after=${page.next}&limit=7`);
-        expect(page.events.length).toBeLessThanOrEqual(7);
-        read.push(...page.events.map(({ event }) => event));
-      }
-      expect(outcomes.map(({ result }) => read[result - 1])).toEqual(entries.map(({ operation }) => operation));
-      expect((await ask(at, "/events?from=1&limit=1000")).events.length).toBeLessThan(30);
+  // The first gateway has the events in memory, and the second reads them from the replica.
+  for (const at of [gateway, await site.serve("--forward-only")]) {
+    const read: unknown[] = [];
+    for (let page = start; read.length < 100 || page.more;) {
+      page = await ask(at, `/events?after=${page.next}&limit=7`);
+      expect(page.events.length).toBeLessThanOrEqual(7);
+      read.push(...page.events.map(({ event }) => event));
     }
-    const limited = await site.serve("--rate 5 --state @limited");
-    await site.stop();
-    await until(async () => (await fetch(`${limited.url}/ready`)).status === 503);
-    expect(await ask(limited, "/submit-many", entries)).toMatchObject({ status: 503, outcomes: { length: 100 } });
-    expect(await ask(limited, "/submit", 1)).toMatchObject({ status: 429 });
-  },
-);
+    expect(outcomes.map(({ result }) => read[result - 1])).toEqual(entries.map(({ operation }) => operation));
+    expect((await ask(at, "/events?from=1&limit=1000")).events.length).toBeLessThan(30);
+  }
+  const limited = await site.serve("--rate 5 --state @limited");
+  await site.stop();
+  await until(async () => (await fetch(`${limited.url}/ready`)).status === 503);
+  expect(await ask(limited, "/submit-many", entries)).toMatchObject({ status: 503, outcomes: { length: 100 } });
+  expect(await ask(limited, "/submit", 1)).toMatchObject({ status: 429 });
+});
 
 test("a fast read writes no block, unless it needs a receipt", async () => {
   await site.createCluster({ replicas: 1, parameters: { fastReads: true } });

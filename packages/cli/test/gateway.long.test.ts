@@ -6,15 +6,11 @@ import { get } from "node:https";
 import { connect as connectSocket, type AddressInfo } from "node:net";
 import SwaggerParser from "@apidevtools/swagger-parser";
 import { connectGateway, verifyReceiptBytes, type AppClient } from "@narses/client";
-import { requestId, seqNum, sessionNumber, toHex } from "@narses/core";
-import { namedTestKey, sha256 } from "@narses/crypto";
+import { namedTestKey } from "@narses/crypto";
 import { loadCluster } from "@narses/host";
-import { encodePayload } from "@narses/wire";
-import { ClassicLevel } from "classic-level";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import * as z from "zod";
 import { withConnection } from "../src/connection.ts";
-import { GATEWAY_KEY_AGE_MS_MAX, KeyJournal } from "../../gateway/src/http/key-journal.ts";
 import { openApiDocument } from "../../gateway/src/http/openapi.ts";
 import { LogSite, type Served } from "./gateway-site.ts";
 import { until, PATIENCE_MS } from "../../../test/support/wait.ts";
@@ -23,8 +19,7 @@ const site = new LogSite();
 let gateway: Served;
 
 beforeAll(async () => {
-  // The gateway keeps the idempotency keys of this cluster. `gateway-users.long.test.ts` covers the other kind.
-  await site.createCluster({ parameters: { idempotencyMs: 0 } });
+  await site.createCluster();
   gateway = await site.serve("--allow-origin http://localhost:5173");
 });
 afterAll(() => site.close());
@@ -119,58 +114,6 @@ describe("an idempotency key", () => {
       expect(answer).toEqual({ ...answers[0], status: 200 });
     expect(await submit("twice", "k1")).toMatchObject({ status: 409, error: { code: "IDEMPOTENCY_CONFLICT" } });
     expect(await count()).toBe(before + 1);
-  });
-
-  // The records are written as format 1 stores them, in the states in which a crash can leave them.
-  test.each([
-    ["was never sent", false, "nothing"],
-    ["was executed", true, "nothing"],
-    ["was executed and acknowledged", true, "acknowledged"],
-    ["was acknowledged without being executed", false, "acknowledged"],
-    ["was executed before its session was evicted", true, "evicted"],
-    ["was not sent before its session was evicted", false, "evicted"],
-  ])("executes once if the stored bundle %s", async (name, isSent, then) => {
-    const state = name.replaceAll(" ", "-");
-    const before = await count();
-    await withConnection({ dir: site.path("log"), timeout: 120 }, {}, async ({ client, epochs }) => {
-      const since = (await client.query(null)).seq;
-      const payload = encodePayload(name);
-      const sign = (session: number, rid: number, kind: "apply" | "query") =>
-        epochs.current.codec.makeBundle({
-          key: namedTestKey(name),
-          session: sessionNumber(seqNum(since), session),
-          ridFirst: requestId(rid),
-          ackLow: rid - 1,
-          operations: [{ kind, payload }],
-        }).bytes;
-      const forward = (bytes: Uint8Array) => (client as AppClient).forward(bytes);
-      await forward(sign(0, 1, "query"));
-      const bundle = sign(0, 2, "apply");
-      if (isSent) await forward(bundle);
-      if (then === "acknowledged") await forward(sign(0, 3, "query"));
-      if (then === "evicted") for (let session = 1; session <= 8; session++) await forward(sign(session, 1, "query"));
-      const level = new ClassicLevel(site.path(state));
-      await level.put("format", `{"version":1,"clusterId":"${epochs.clusterId}"}`);
-      const signed = `"bundle":"${Buffer.from(bundle).toString("base64")}","since":${since}`;
-      await level.put("key/k", `{"operation":"${toHex(sha256(payload))}",${signed}}`);
-      await level.close();
-    });
-    const restarted = await site.serve(`--state @${state}`);
-    expect(await submit(name, "k", restarted)).toMatchObject({ status: 200, result: before + 1 });
-    expect(await count()).toBe(before + 1);
-    await restarted.stop();
-  });
-
-  test("expires after seven days, and its directory serves one gateway of one cluster", async () => {
-    const journal = await KeyJournal.open(site.path("aging"), "another cluster");
-    await journal.put("k", { operation: "00", receipt: "AA==" }, true);
-    await journal.sweep(Date.now() + GATEWAY_KEY_AGE_MS_MAX - 3_600_000);
-    expect(await journal.get("k")).toBeDefined();
-    await journal.sweep(Date.now() + GATEWAY_KEY_AGE_MS_MAX + 1_000);
-    expect(await journal.get("k")).toBeUndefined();
-    await journal.close();
-    await expect(site.serve("--state @aging")).rejects.toThrow("DATA_DIR_FOREIGN");
-    await expect(site.serve()).rejects.toThrow("DATA_DIR_LOCKED");
   });
 });
 

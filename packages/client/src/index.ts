@@ -153,7 +153,6 @@ export {
 export { ConnectedClient } from "./client.ts";
 export { checkHistory, checkPosition, historyOf } from "./events/position.ts";
 export { withSortedFields } from "./submit/idempotency.ts";
-export { needsPriority } from "./submit/attempts.ts";
 export { SourceRace } from "./sources/race.ts";
 export { openSnapshot, type OpenSnapshot } from "./sources/snapshot-donors.ts";
 export type { SnapshotReader } from "./sources/snapshot-reader.ts";

@@ -320,6 +320,7 @@ export { RulesFolder, type RulesFile } from "./application/rules-folder.ts";
 export { schemasOf } from "./application/rules-schemas.ts";
 export { highest } from "./values/highest.ts";
 export { acceptsPriorityRequests, hasVersion2 } from "./config/execution-version.ts";
+export { rulesOld } from "./errors/rules-old.ts";
 export { START_OVER } from "./errors/start-over.ts";
 export { SourcePace } from "./protocol/source-pace.ts";
 export { requireKnownParameters, skippableIn, typoHint } from "./config/compatibility.ts";

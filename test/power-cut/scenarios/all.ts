@@ -5,7 +5,6 @@ import { founding, serviceFounding } from "./founding.ts";
 import { ledger } from "./ledger.ts";
 import { mirror } from "./mirror.ts";
 import { firstStart, underWrites } from "./replicas.ts";
-import { serve } from "./serve.ts";
 
 export const SCENARIOS: readonly Scenario[] = [
   founding,
@@ -19,7 +18,6 @@ export const SCENARIOS: readonly Scenario[] = [
   archive,
   snapshot,
   restore,
-  serve,
   ledger,
   mirror,
 ];

@@ -44,12 +44,11 @@ export function write(cluster: string, count: number): Promise<readonly number[]
   });
 }
 
-/** Runs a cluster of one replica that keeps its power. It keeps no idempotency keys, so a gateway needs its journal. */
+/** Runs a cluster of one replica that keeps its power. */
 export async function surroundWithCluster(folder: string): Promise<void> {
   const cluster = clusterIn(folder);
   if (!existsSync(cluster)) {
-    const parameters = { ...PARAMETERS, idempotencyMs: 0 };
-    await createCluster(cluster, { replicas: 1, port: await firstOfPorts(1), parameters });
+    await createCluster(cluster, { replicas: 1, port: await firstOfPorts(1), parameters: PARAMETERS });
   }
   const replica = await startReplica({ home: join(cluster, "replica-0"), app, logger: silentLogger });
   onTestFinished(() => replica.stop());

@@ -32,7 +32,7 @@ type KeyOf = (token: string) => SigningKey | undefined;
 interface Signing {
   readonly flags: ServeFlags;
   readonly opening: Opening;
-  readonly journal: KeyJournal;
+  readonly journal: KeyJournal | undefined;
   readonly keyOf: KeyOf;
 }
 
@@ -109,7 +109,7 @@ async function serve({ output, signal }: CommandContext, flags: ServeFlags, prod
     let mirror: KeptMirror | undefined;
     try {
       const keyOf = await keysOf(connection, flags, forwardOnly ? undefined : tokens);
-      const signer = journal && (await signerOf(connection, { flags, opening, journal, keyOf }));
+      const signer = forwardOnly ? undefined : await signerOf(connection, { flags, opening, journal, keyOf });
       // A restored cluster has another id, and must not find the state of the lost one.
       const directory = join(state, `mirror-${clusterId.slice(0, 16)}`);
       mirror = flags.mirror === true ? await mirrorOf(connection, flags, opening, directory) : undefined;
@@ -146,10 +146,7 @@ export function registerServe(program: Command, runner: Runner, product: Product
     .option("--allow-origin <ORIGIN>", "let the pages of this origin use the gateway; may be repeated", originList)
     .option("--rate <N>", "requests a second for each address; an ordered one counts five", integerOption(5, 1_000_000))
     .option("--mirror", "keep a copy of the state, and answer reads and live questions from it without writing blocks")
-    .option(
-      "--state <DIR>",
-      "directory for the mirror, and for idempotency keys that the cluster does not keep (default: DIR/gateway)",
-    )
+    .option("--state <DIR>", "directory for the mirror and the gateway's other files (default: DIR/gateway)")
     .option("--forward-only", "sign nothing: leave out /submit and /query, and forward only what clients have signed");
   addAppOption(command, product, false);
   runner.run(

@@ -53,6 +53,7 @@ export const ERROR_CODES = [
   "KEY_REUSED", // a joining replica has a key that the cluster has used before
   "NOT_READY", // the preflight check failed; `data.objections` lists the problems
   "PROGRAM_OLD", // a replica's program cannot follow the plan
+  "RULES_OLD", // the cluster's rules lack what the request needs; `cluster plan --upgrade` plans today's rules
   "DATA_MISSING", // the directory holds no blocks
   "ARCHIVE_GAP", // the replicas have pruned blocks that the archive lacks
   "ARCHIVE_INVALID", // a file of the archive is damaged or missing

@@ -105,6 +105,7 @@ const EXIT_OF_CODE: Readonly<Record<NarsesError["code"], Exit>> = {
   KEY_REUSED: EXIT.setup,
   NOT_READY: EXIT.setup,
   PROGRAM_OLD: EXIT.setup,
+  RULES_OLD: EXIT.refused,
   DATA_MISSING: EXIT.setup,
   ARCHIVE_GAP: EXIT.setup,
   ARCHIVE_INVALID: EXIT.unverified,

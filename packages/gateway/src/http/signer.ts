@@ -1,10 +1,11 @@
 /** Signs the requests of `narses serve` with the key of one connection. */
 import { approvedRules, type AppClient, type Submitted } from "@narses/client";
-import { conforming, NarsesError, type Application } from "@narses/core";
+import { conforming, NarsesError, toHex, type Application } from "@narses/core";
 import type { SigningConnection, GatewaySigner, SignedAnswer } from "./options.ts";
 import { receiptText } from "./receipts.ts";
 import type { KeyJournal } from "./key-journal.ts";
-import { KeyedSubmits } from "./keyed-submits.ts";
+import { journalOutcome } from "./journal-outcome.ts";
+import { requireEncodable, submitOnce } from "./keyed-submits.ts";
 import { awaitQuorum } from "./quorum.ts";
 
 /** Returns what a stored receipt proves. @throws NarsesError APP_REJECTED if that is a refusal. */
@@ -18,12 +19,13 @@ async function answerIn(text: string, { client, epochs }: SigningConnection): Pr
 
 export function createSigner(
   connection: SigningConnection,
-  journal: KeyJournal,
+  journal: KeyJournal | undefined,
   app: Application | undefined,
   { isOfToken = false }: { readonly isOfToken?: boolean } = {},
 ): GatewaySigner {
   const { client, epochs } = connection;
-  const keyed = new KeyedSubmits(connection, journal, isOfToken);
+  // No idempotency key contains a line break, so no user can reach the records of another.
+  const journalPrefix = isOfToken ? `${toHex(connection.key.publicKey)}\n` : "";
   const answerOf = ({ result, seq, receipt }: Submitted): SignedAnswer => ({
     result,
     seq,
@@ -37,7 +39,11 @@ export function createSigner(
         return answerOf(await client.submit(operation));
       }
       conforming("operation", approvedRules(app, epochs)?.operation, operation);
-      const outcome = await keyed.submit(key, operation);
+      requireEncodable(operation);
+      const held = await journal?.get(journalPrefix + key);
+      const outcome = await (held
+        ? journalOutcome(connection, held, operation)
+        : submitOnce(connection, key, operation));
       return typeof outcome === "string" ? answerIn(outcome, connection) : answerOf(outcome);
     },
     async query(question, request) {
