@@ -28,7 +28,7 @@ let gateway: Served;
 beforeAll(async () => {
   vi.stubGlobal("WebSocket", WebSocket);
   await site.open();
-  const tokens = `writer ${TOKEN.page}\nwriter ${TOKEN.greedy}\nreader ${TOKEN.reader}`;
+  const tokens = `writer ${TOKEN.page} user=page\nwriter ${TOKEN.greedy} user=greedy\nreader ${TOKEN.reader}`;
   writeFileSync(site.path("tokens"), tokens, { mode: 0o600 });
   gateway = await site.gateway("state", `--tokens @tokens --allow-origin ${ORIGIN}`);
 });

@@ -141,6 +141,12 @@ export class ConnectedClient implements AppClient {
     throw new TypeError("the client must be one that `connect` has returned");
   }
 
+  /** Submits an operation that `submit` cannot express. */
+  static submitEncoded(client: AppClient, operation: Operation, options: SubmitOptions): Promise<Submitted> {
+    if (#options in client) return client.#submitOne(operation, options);
+    throw new TypeError("the client must be one that `connect` has returned");
+  }
+
   /** Starts the transport and chooses a session. Call it once, before any other method. A failure closes the client. */
   async open(signal: AbortSignal | undefined): Promise<void> {
     signal?.throwIfAborted();

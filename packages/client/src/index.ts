@@ -152,6 +152,7 @@ export {
 } from "./epochs/abandon-survey.ts";
 export { ConnectedClient } from "./client.ts";
 export { checkHistory, checkPosition, historyOf } from "./events/position.ts";
+export { reserveKey } from "./submit/reserve-key.ts";
 export { withSortedFields } from "./submit/idempotency.ts";
 export { SourceRace } from "./sources/race.ts";
 export { openSnapshot, type OpenSnapshot } from "./sources/snapshot-donors.ts";

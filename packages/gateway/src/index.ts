@@ -34,6 +34,7 @@ export {
   type TokenRole,
   type Tokens,
 } from "./listen/tokens.ts";
+export { requireUsers } from "./listen/token-users.ts";
 export { formatAddress, isLoopback, parseAddress, type Address } from "./listen/address.ts";
 export { eventDocument } from "./http/event-hub.ts";
 export { fromJsonSchema, jsonSchemaOf } from "./http/json-schema.ts";

@@ -22,7 +22,10 @@ test.each([
   [`writer ${TOKEN} ${TOKEN}`, import.meta.dirname],
   [`writer ${TOKEN} tokens.test.ts`, undefined],
   [`writer ${TOKEN}\nwriter ${TOKEN} tokens.test.ts`, import.meta.dirname],
-])("the key in %j is refused without showing a token", (text, keysIn) => {
+  [`writer ${TOKEN} user=`, undefined],
+  [`writer ${TOKEN} user=${TOKEN}/`, undefined],
+  [`writer ${TOKEN} user=ann\nwriter ${TOKEN} user=bob`, undefined],
+])("the key or user in %j is refused without showing a token", (text, keysIn) => {
   expect(() => parseTokens(text, refuse, keysIn)).toThrow(RangeError);
   expect(() => parseTokens(text, refuse, keysIn)).not.toThrow(TOKEN);
 });

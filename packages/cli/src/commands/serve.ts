@@ -34,6 +34,7 @@ interface Signing {
   readonly opening: Opening;
   readonly journal: KeyJournal | undefined;
   readonly keyOf: KeyOf;
+  readonly tokens: KeyedTokens | undefined;
 }
 
 /** Loads the keys of all tokens now, so that a bad key file stops the start. */
@@ -43,6 +44,8 @@ async function keysOf(connection: Connection, flags: ServeFlags, tokens: KeyedTo
     const key = await loadClientKey({ ...flags, key: file });
     if (toHex(key.publicKey) !== connection.publicKey) keys.set(file, key);
   }
+  const { requireUsers } = await import("@narses/gateway");
+  if (tokens !== undefined) requireUsers(tokens, (file) => toHex((keys.get(file) ?? connection.key).publicKey));
   return (token) => keys.get(tokens?.keyFileOf(token));
 }
 
@@ -53,20 +56,28 @@ async function mirrorOf({ epochs }: Connection, flags: ServeFlags, opening: Open
   return keepMirror({ app: opening.app as Application, dir, connect, note: (text) => opening.note?.(text) });
 }
 
-async function signerOf(connection: Connection, { flags, opening, journal, keyOf }: Signing): Promise<ClosingSigner> {
+async function signerOf(connection: Connection, signing: Signing): Promise<ClosingSigner> {
+  const { flags, opening, journal, keyOf, tokens } = signing;
+  const parts = { app: opening.app, journal, userOf: (token = "") => tokens?.userOf(token) };
   const { awaitQuorum, createSigner, createSignerPool } = await import("@narses/gateway");
   return createSignerPool({
-    shared: createSigner(connection, journal, opening.app),
+    shared: createSigner(connection, parts),
     keyOf,
     async open(key) {
       await awaitQuorum(connection);
       const own = await openWithKey(flags, { ...opening, cluster: connection.epochs.file }, key);
-      return { ...createSigner(own, journal, opening.app, { isOfToken: true }), close: () => own.close() };
+      return { ...createSigner(own, { ...parts, isOfToken: true }), close: () => own.close() };
     },
   });
 }
 
-const NO_TOKENS: KeyedTokens = { roleOf: () => undefined, keyFiles: new Set(), keyFileOf: () => undefined };
+const NO_TOKENS: KeyedTokens = {
+  roleOf: () => undefined,
+  keyFiles: new Set(),
+  keyFileOf: () => undefined,
+  userOf: () => undefined,
+  writers: [],
+};
 
 /** Opening the connection reports a cluster file that cannot be read. */
 const admitsByParty = (flags: ServeFlags): Promise<boolean> =>
@@ -109,7 +120,7 @@ async function serve({ output, signal }: CommandContext, flags: ServeFlags, prod
     let mirror: KeptMirror | undefined;
     try {
       const keyOf = await keysOf(connection, flags, forwardOnly ? undefined : tokens);
-      const signer = forwardOnly ? undefined : await signerOf(connection, { flags, opening, journal, keyOf });
+      const signer = forwardOnly ? undefined : await signerOf(connection, { flags, opening, journal, keyOf, tokens });
       // A restored cluster has another id, and must not find the state of the lost one.
       const directory = join(state, `mirror-${clusterId.slice(0, 16)}`);
       mirror = flags.mirror === true ? await mirrorOf(connection, flags, opening, directory) : undefined;

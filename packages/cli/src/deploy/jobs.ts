@@ -10,6 +10,7 @@ import {
   isLoopback,
   parseAddress,
   readTokenFile,
+  requireUsers,
   type Address,
 } from "@narses/gateway";
 import { linkFileOf, linkFilesBeside, loadCluster, type HomeFiles } from "@narses/host";
@@ -165,12 +166,15 @@ async function serviceGateway(setting: Setting, options: JobOptions, index: numb
 async function httpGateway(setting: Setting, options: JobOptions, index: number): Promise<Omit<Job, "name">> {
   const { flags, platform } = setting;
   const canSign = options.offers("--forward-only");
-  const cluster = await addAccess(setting, options, canSign && !options.has("--forward-only"));
+  const signs = canSign && !options.has("--forward-only");
+  const cluster = await addAccess(setting, options, signs);
   // The first gateway takes over the state of one that was started by hand with the same --dir.
   const folder = `${canSign ? "gateway" : "statements"}${index === 0 ? "" : `-${index}`}`;
   const directory = resolve(options.setDefault("--state", join(flags.dir, folder)));
   const tokens = options.get("--tokens");
-  const keys = tokens === undefined ? [] : [...readTokenFile(options.existing(tokens), { withKeys: canSign }).keyFiles];
+  const known = tokens === undefined ? undefined : readTokenFile(options.existing(tokens), { withKeys: canSign });
+  if (known !== undefined && signs) requireUsers(known, (file) => resolve(file ?? options.get("--key") ?? ""));
+  const keys = [...(known?.keyFiles ?? [])];
   for (const key of keys) unlock(setting, options, key);
   const { args, files } = render(setting, options);
   const tokenKeys = keys.map((source) => {

@@ -1,5 +1,5 @@
 /** Executes an operation at most once for each idempotency key. The cluster remembers the keys. */
-import { withSortedFields, type AppClient, type Submitted } from "@narses/client";
+import { reserveKey, withSortedFields, type AppClient, type Submitted } from "@narses/client";
 import { KEYS_FULL, NarsesError, rulesOld, toHex } from "@narses/core";
 import { sha256 } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
@@ -59,3 +59,14 @@ async function usingKey<T>(connection: GatewayConnection, call: (client: AppClie
 export function submitOnce(connection: GatewayConnection, idempotencyKey: string, value: unknown): Promise<Submitted> {
   return usingKey(connection, (client) => client.submit(value, { idempotencyKey }));
 }
+
+/** Returns the outcome of the operation if it has used this key. Otherwise nothing can execute under the key any more. */
+export function reserve(connection: GatewayConnection, key: string, value: unknown): Promise<Submitted | undefined> {
+  return usingKey(connection, (client) => reserveKey(client, key, value));
+}
+
+/**
+ * Returns what the cluster gets in place of a named user's key. Retries depend on this form, so it never changes. No key
+ * of a request contains a line break, and the hash keeps the result short enough.
+ */
+export const keyOfUser = (user: string, key: string): string => `${user}\n${toHex(sha256(Buffer.from(key)))}`;

@@ -63,7 +63,7 @@ export function createSignerPool({ shared, keyOf, open }: PoolParts): ClosingSig
 
   return {
     ...shared,
-    submit: (operation, key, request) => withSigner(request?.token, (signer) => signer.submit(operation, key)),
+    submit: (operation, key, request) => withSigner(request?.token, (signer) => signer.submit(operation, key, request)),
     query: (question, request) => withSigner(request?.token, (signer) => signer.query(question, request)),
     close: async () => void (await Promise.all([...members.values()].map(closeMember))),
   };

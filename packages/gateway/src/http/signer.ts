@@ -1,12 +1,31 @@
 /** Signs the requests of `narses serve` with the key of one connection. */
 import { approvedRules, type AppClient, type Submitted } from "@narses/client";
 import { conforming, NarsesError, toHex, type Application } from "@narses/core";
-import type { SigningConnection, GatewaySigner, SignedAnswer } from "./options.ts";
-import { receiptText } from "./receipts.ts";
+import { HttpError } from "./http-error.ts";
+import { journalOutcome, type Outcome } from "./journal-outcome.ts";
 import type { KeyJournal } from "./key-journal.ts";
-import { journalOutcome } from "./journal-outcome.ts";
-import { requireEncodable, submitOnce } from "./keyed-submits.ts";
+import { keyOfUser, requireEncodable, reserve, submitOnce } from "./keyed-submits.ts";
+import type { SigningConnection, GatewaySigner, SignedAnswer } from "./options.ts";
 import { awaitQuorum } from "./quorum.ts";
+import { receiptText } from "./receipts.ts";
+
+export interface SignerParts {
+  readonly app: Application | undefined;
+  readonly journal: KeyJournal | undefined;
+  /** True if the connection has the key of a token, and not the gateway's own. */
+  readonly isOfToken?: boolean;
+  /** Returns the name of a token's user, if its line has one. */
+  readonly userOf?: (token: string | undefined) => string | undefined;
+}
+
+const usedWithoutName = (): HttpError =>
+  new HttpError(
+    410,
+    "IN_DOUBT",
+    "the same operation has executed under this idempotency key, but for a caller without a user's name, so nothing " +
+      "was done now; if you are repeating that request, it has succeeded, and otherwise use a new key",
+    "idempotency-key",
+  );
 
 /** Returns what a stored receipt proves. @throws NarsesError APP_REJECTED if that is a refusal. */
 async function answerIn(text: string, { client, epochs }: SigningConnection): Promise<SignedAnswer> {
@@ -17,13 +36,9 @@ async function answerIn(text: string, { client, epochs }: SigningConnection): Pr
   throw new NarsesError("APP_REJECTED", result.message, { ...result, seq, receipt: decoded.ok && decoded.value });
 }
 
-export function createSigner(
-  connection: SigningConnection,
-  journal: KeyJournal | undefined,
-  app: Application | undefined,
-  { isOfToken = false }: { readonly isOfToken?: boolean } = {},
-): GatewaySigner {
+export function createSigner(connection: SigningConnection, parts: SignerParts): GatewaySigner {
   const { client, epochs } = connection;
+  const { app, journal, isOfToken = false, userOf } = parts;
   // No idempotency key contains a line break, so no user can reach the records of another.
   const journalPrefix = isOfToken ? `${toHex(connection.key.publicKey)}\n` : "";
   const answerOf = ({ result, seq, receipt }: Submitted): SignedAnswer => ({
@@ -31,20 +46,38 @@ export function createSigner(
     seq,
     receipt: () => receiptText(receipt, epochs.file),
   });
+  const answerFrom = async (outcome: Outcome): Promise<SignedAnswer> =>
+    typeof outcome === "string" ? answerIn(outcome, connection) : answerOf(outcome);
+
+  async function inJournal(key: string, operation: unknown): Promise<Outcome | undefined> {
+    const held = await journal?.get(journalPrefix + key);
+    return held && journalOutcome(connection, held, operation);
+  }
+
+  /**
+   * The same request may have been sent before its user had a name, or may yet go to a gateway that knows no names. It
+   * then has the plain key, so that key is reserved first.
+   */
+  async function submitAs(user: string, key: string, operation: unknown): Promise<Submitted> {
+    const earlier = (await inJournal(key, operation)) ?? (await reserve(connection, key, operation));
+    if (earlier === undefined) return submitOnce(connection, keyOfUser(user, key), operation);
+    await answerFrom(earlier); // A refusal is passed on.
+    // The earlier caller may have been another user, and its result would hide that this write is lost.
+    throw usedWithoutName();
+  }
+
   return {
     app: () => Promise.resolve(approvedRules(app, epochs)),
-    async submit(operation, key) {
+    async submit(operation, key, request) {
       if (key === undefined) {
         await awaitQuorum(connection);
         return answerOf(await client.submit(operation));
       }
       conforming("operation", approvedRules(app, epochs)?.operation, operation);
       requireEncodable(operation);
-      const held = await journal?.get(journalPrefix + key);
-      const outcome = await (held
-        ? journalOutcome(connection, held, operation)
-        : submitOnce(connection, key, operation));
-      return typeof outcome === "string" ? answerIn(outcome, connection) : answerOf(outcome);
+      const user = userOf?.(request?.token);
+      if (user !== undefined) return answerOf(await submitAs(user, key, operation));
+      return answerFrom((await inJournal(key, operation)) ?? (await submitOnce(connection, key, operation)));
     },
     async query(question, request) {
       await awaitQuorum(connection);

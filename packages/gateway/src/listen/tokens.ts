@@ -31,12 +31,28 @@ export interface Tokens {
   admitsTicket?(ticket: string): boolean;
 }
 
-/** Tokens whose lines may name the file of a signing key. */
+/** What a line of a token file says about its token. */
+interface TokenLine {
+  /** The number of the line, from 1. */
+  readonly line: number;
+  readonly role: TokenRole;
+  readonly hash: Buffer;
+  readonly keyFile: string | undefined;
+  /** The lasting name of the token's user. */
+  readonly user: string | undefined;
+}
+
+/** Tokens whose lines may name the file of a signing key, and a user. */
 export interface KeyedTokens extends Tokens {
   readonly keyFiles: ReadonlySet<string>;
   /** It also takes a ticket that has been checked. */
   keyFileOf(token: string): string | undefined;
+  userOf(token: string): string | undefined;
+  /** The first line of each token that may submit. */
+  readonly writers: readonly TokenLine[];
 }
+
+type Refuse = (problem: string) => Error;
 
 export const mayAct = (role: TokenRole, needed: TokenRole): boolean => RANKS[role] >= RANKS[needed];
 
@@ -77,33 +93,42 @@ export function parseSingleToken(text: string): Tokens | undefined {
   return { roleOf: (given) => (timingSafeEqual(hashOf(given), hashOf(token)) ? "reader" : undefined) };
 }
 
-export function parseTokens(text: string, refuse: (problem: string) => Error, keysIn?: string): KeyedTokens {
-  const known: { readonly role: TokenRole; readonly hash: Buffer; readonly keyFile: string | undefined }[] = [];
+/** Parses "ROLE TOKEN [KEY_FILE] [user=NAME]". Any word may be a token, so no message shows one. */
+function parseLine(all: readonly string[], line: number, refuse: Refuse, keysIn: string | undefined): TokenLine {
+  const user = /^user=(.*)$/.exec(all.at(-1) ?? "")?.[1];
+  const words = user === undefined ? all : all.slice(0, -1);
+  const [name, token = "", keyName] = words;
+  const role = TOKEN_ROLES.find((each) => each === name);
+  if (role === undefined || words.length < 2 || words.length > 3)
+    throw refuse(`line ${line} must be a role (${TOKEN_ROLES.join(", ")}) and a token`);
+  if (token.length < TOKEN_LENGTH_MIN)
+    throw refuse(
+      `the token in line ${line} has fewer than ${TOKEN_LENGTH_MIN} characters; make one with: openssl rand -hex 24`,
+    );
+  if (user !== undefined && !/^[\w.@-]{1,64}$/.test(user))
+    throw refuse(`the user's name in line ${line} must have 1 to 64 characters from A-Z a-z 0-9 . _ @ -`);
+  if (keyName !== undefined && keysIn === undefined)
+    throw refuse(`line ${line} has a third word, but this server does not sign with the keys of tokens; remove it`);
+  const keyFile = keyName === undefined ? undefined : resolve(keysIn ?? "", keyName);
+  if (keyFile !== undefined && !existsSync(keyFile))
+    throw refuse(`the third word in line ${line} must be user=NAME, or the path of a key file relative to this file`);
+  return { line, role, hash: hashOf(token), keyFile, user };
+}
+
+export function parseTokens(text: string, refuse: Refuse, keysIn?: string): KeyedTokens {
+  const known: TokenLine[] = [];
   for (const [i, line] of text.split(/\r?\n/).entries()) {
     const words = line.replace(/#.*/, "").trim().split(/\s+/);
     if (words[0] === "") continue;
-    const [name, token = "", keyName] = words;
-    const role = TOKEN_ROLES.find((each) => each === name);
-    if (role === undefined || words.length < 2 || words.length > 3)
-      throw refuse(`line ${i + 1} must be a role (${TOKEN_ROLES.join(", ")}) and a token`);
-    if (token.length < TOKEN_LENGTH_MIN)
-      throw refuse(
-        `the token in line ${i + 1} has fewer than ${TOKEN_LENGTH_MIN} characters; make one with: openssl rand -hex 24`,
-      );
-    if (keyName !== undefined && keysIn === undefined)
-      throw refuse(`line ${i + 1} has a third word, but this server does not sign with the keys of tokens; remove it`);
-    const keyFile = keyName === undefined ? undefined : resolve(keysIn ?? "", keyName);
-    // The word may be a second token, so the message does not show it.
-    if (keyFile !== undefined && !existsSync(keyFile))
-      throw refuse(`the third word in line ${i + 1} must be the path of a key file, relative to this file`);
-    const hash = hashOf(token);
-    if (known.some((each) => each.keyFile !== keyFile && each.hash.equals(hash)))
-      throw refuse(`the token in line ${i + 1} has another key in an earlier line; give each key its own token`);
-    known.push({ role, hash, keyFile });
+    const own = parseLine(words, i + 1, refuse, keysIn);
+    const earlier = known.find(({ hash }) => hash.equals(own.hash));
+    if (earlier === undefined) known.push(own);
+    else if (earlier.keyFile !== own.keyFile || earlier.user !== own.user)
+      throw refuse(`the token in line ${own.line} has another key or user in line ${earlier.line}; give each its own`);
   }
   if (known.length === 0 || known.length > TOKENS_MAX)
     throw refuse(`it has ${known.length} tokens, but it must have from 1 to ${TOKENS_MAX}`);
-  const find = (token: string): (typeof known)[number] | undefined => {
+  const find = (token: string): TokenLine | undefined => {
     const hash = hashOf(token);
     return known.find((each) => timingSafeEqual(each.hash, hash));
   };
@@ -112,5 +137,7 @@ export function parseTokens(text: string, refuse: (problem: string) => Error, ke
     admitsTicket: createTicketCheck(known.map(({ hash }) => hash)),
     keyFiles: new Set(known.flatMap(({ keyFile }) => keyFile ?? [])),
     keyFileOf: (token) => (find(token) ?? known.find(({ hash }) => isTicketOf(hash, token)))?.keyFile,
+    userOf: (token) => find(token)?.user,
+    writers: known.filter(({ role }) => mayAct(role, "writer")),
   };
 }
