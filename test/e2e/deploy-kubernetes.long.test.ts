@@ -72,7 +72,7 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
     const pods = watch(plane, kubelet);
     const [port = 0, ...ports] = await reservePorts(9);
     const values = `--set guard.turnSeconds=1,adminPort=${ports[6]}`;
-    const jobs = `--gateway '0.0.0.0:${ports[7]} --tokens tokens' --snapshot backups`;
+    const jobs = `--gateway '0.0.0.0:${ports[7]} --tokens tokens --behind-proxy' --snapshot backups`;
     const upgrade = (chart: string, more: string) => plane.shell(`helm upgrade bank ${chart}/chart ${values},${more}`);
 
     // All pods start at once. Linux leads 0.0.0.0 to this machine, so it stands in for the names of the pods.

@@ -93,9 +93,11 @@ test("a strict ledger keeps its proofs, grants, runs, idempotency keys and state
   await acme("audit");
 
   const [port] = await reservePorts(1);
-  await sample.start(`narses-ledger serve --dir bank/birch --port ${port}`);
+  const { stdout } = await sample.start(`narses-ledger serve --dir bank/birch --port ${port}`);
+  const headers = { authorization: `Bearer ${/&token=(\w+)/.exec(stdout)?.[1]}` };
   await eventually(async () => {
-    const statement = await (await fetch(`http://127.0.0.1:${port}/api/v1/accounts/${PAYEE}/statement`)).json();
+    const url = `http://127.0.0.1:${port}/api/v1/accounts/${PAYEE}/statement`;
+    const statement = await (await fetch(url, { headers })).json();
     expect(statement).toMatchObject({ catchingUp: false, gaps: [] });
     expect(JSON.stringify(statement)).toContain("Invoice 7");
   });

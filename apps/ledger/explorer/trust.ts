@@ -5,6 +5,7 @@
  */
 import { signal, type Signal } from "@preact/signals";
 import { clusterIdOf, parseClusterFile, type ClusterConfig } from "narses/client";
+import { setToken } from "./gateway.ts";
 import { withRememberedLinks } from "./known-links.ts";
 
 export interface Trusted {
@@ -23,15 +24,18 @@ export interface Trusted {
 const KNOWN = "narses.cluster";
 const DEMO = "narses.demo";
 const ID_IN_ADDRESS = /[#&]cluster=([0-9a-f]{64})/;
+const TOKEN_IN_ADDRESS = /&token=([0-9a-f]+)/;
 export const trusted: Signal<Trusted | undefined> = signal(undefined);
 /** An error message when the gateway's cluster is not the expected one. */
 export const impostor: Signal<string | undefined> = signal(undefined);
 
-/** Returns the id from #cluster=ID in the URL. It is stored for this tab, because navigation changes the URL. */
+/** Returns the id from #cluster=ID in the URL. It and any token are stored for this tab, because the URL changes. */
 function idFromAddress(): string | undefined {
   const given = ID_IN_ADDRESS.exec(location.hash)?.[1];
   if (given !== undefined) {
     sessionStorage.setItem(KNOWN, given);
+    const token = TOKEN_IN_ADDRESS.exec(location.hash)?.[1];
+    if (token !== undefined) setToken(token);
     history.replaceState(null, "", "#/");
   }
   return sessionStorage.getItem(KNOWN) ?? undefined;

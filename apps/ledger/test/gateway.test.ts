@@ -365,7 +365,9 @@ test("tokens are enforced by role, and without tokens the gateway listens only o
     "chmod 600",
   );
   chmodSync(file, 0o600);
-  const guarded = await bank.serve("--tokens", file);
+  await expect(bank.serve("--tokens", file, "--host", "0.0.0.0")).rejects.toThrow("TLS_NEEDED");
+  await expect(bank.serve("--behind-proxy")).rejects.toThrow("TOKENS_NEEDED");
+  const guarded = await bank.serve("--tokens", file, "--behind-proxy");
   const ask = async (path: string, token?: string): Promise<number> =>
     (
       await fetch(

@@ -33,7 +33,11 @@ test("a key reads a new ledger only while it has a role, and the gateway works w
   await expect.poll(() => read(bank, "--key", key), SOON).toMatchObject([DENIED, DENIED]);
 
   const gateway = await bank.serve();
-  await expect.poll(async () => (await fetch(`${gateway}/api/v1/accounts/alice`)).status, SOON).toBe(200);
+  const statusOf = async (path: string, headers = {}) => (await fetch(gateway + path, { headers })).status;
+  for (const path of ["/api/v1/accounts/alice", "/api/v1/transfers", "/api/v1/feed", "/events?limit=1"]) {
+    expect(await statusOf(path), path).toBe(401);
+    await expect.poll(() => statusOf(path, bank.ownToken()), SOON).toBe(200);
+  }
 }, 180_000);
 
 test("an existing ledger restricts reading by a reconfiguration, also for commands with its first cluster file", async () => {
@@ -43,10 +47,14 @@ test("an existing ledger restricts reading by a reconfiguration, also for comman
   copyFileSync(bank.path("bank/cluster.json"), first);
   const stranger = ["--cluster", first, "--key", bank.path("auditor.key")];
   await expect.poll(() => read(bank, ...stranger), SOON).toMatchObject(SHOWN);
+  const gateway = await bank.serve();
+  const history = async () => (await fetch(`${gateway}/api/v1/transfers`)).status;
+  await expect.poll(history, SOON).toBe(200);
 
   expect(await bank.ledger("cluster", "plan", plan, "--reads", "application")).toMatchObject({ exit: 0 });
   for (const id of [0, 1, 2]) await bank.ledger("cluster", "sign", plan, "--home", bank.path(`bank/replica-${id}`));
   expect(await bank.ledger("cluster", "apply", plan)).toMatchObject({ exit: 0, epoch: 1 });
   expect(await read(bank, ...stranger)).toMatchObject([DENIED, DENIED]);
   expect(await read(bank, "--cluster", first)).toMatchObject(SHOWN);
+  await expect.poll(history, SOON).toBe(401);
 }, 180_000);

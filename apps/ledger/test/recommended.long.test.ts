@@ -79,7 +79,7 @@ test("four banks pay each order once, through a lost primary, a new key, pruning
   await as("c", "audit");
 
   const withoutTokens = await site.serve("--dir", site.path("c"), "--state", site.path("statements"));
-  expect(await (await fetch(`${withoutTokens}/api/v1/summary`)).text()).toMatch(/UNAVAILABLE.*--tokens/);
+  expect((await fetch(`${withoutTokens}/api/v1/summary`)).status).toBe(401);
   const token = "t".repeat(32);
   const tokens = site.file("gateway.tokens", `reader ${token}\n`);
   chmodSync(tokens, 0o600);

@@ -51,8 +51,9 @@ test("the replicas replace a lost admin key, and an approval shows until it is w
   const { id } = (await bank.ledger("approvals", "set", "1", ...asX))["data"] as { id: string };
   expect(await printed(bank, "status")).toMatch(new RegExp(`^pending: .* have 1 admin approve .* ${id}`, "m"));
   const url = await bank.serve();
+  const headers = bank.ownToken();
   const served = async () =>
-    JSON.stringify(((await (await fetch(`${url}/api/v1/cluster`)).json()) as ClusterView).notices);
+    JSON.stringify(((await (await fetch(`${url}/api/v1/cluster`, { headers })).json()) as ClusterView).notices);
   await expect.poll(served, PATIENCE).toContain(id);
   expect(await bank.ledger("approvals", "withdraw", id)).toMatchObject({ code: "APPROVAL_UNKNOWN" });
   expect(await bank.ledger("approvals", "withdraw", id, ...asX)).toMatchObject({ exit: 0 });

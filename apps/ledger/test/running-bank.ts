@@ -13,6 +13,8 @@ export interface Ran {
 }
 
 export class RunningBank {
+  /** The explorer's address, as the last `serve` has printed it. */
+  printedAddress = "";
   readonly #root = mkdtempSync(join(tmpdir(), "narses-bank-"));
   /** `#stop` stops the replicas, and `#close` stops everything else. */
   readonly #stop = new AbortController();
@@ -76,13 +78,20 @@ export class RunningBank {
         ["serve", "--port", "0", "--dir", this.path("bank"), ...args],
         this.#close.signal,
         (out) => {
-          const url = /^ready (http:\/\/[^/]+)/.exec(out)?.[1];
-          if (url !== undefined) resolve(url);
+          const address = /^ready (http:\S+)/.exec(out)?.[1];
+          if (address === undefined) return;
+          this.printedAddress = address;
+          resolve(new URL(address).origin);
         },
       );
       this.#others.push(ended);
       ended.then(({ exit, err }) => reject(new TypeError(`serve ended with ${exit}: ${err}`)), reject);
     });
+  }
+
+  /** Returns the header with the token that `serve` has made, because the ledger admits only known keys. */
+  ownToken(): { readonly authorization: string } {
+    return { authorization: `Bearer ${readFileSync(this.path("bank/statements/gateway.token"), "utf8").trim()}` };
   }
 
   /** Stops all replicas cleanly. The gateway keeps running. */

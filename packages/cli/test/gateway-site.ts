@@ -9,6 +9,8 @@ import { Site } from "./site.ts";
 export interface Served {
   readonly url: string;
   readonly clusterId: string;
+  /** The token that the gateway has made, if its cluster admits only known keys. */
+  readonly token?: string;
   stop(): Promise<unknown>;
 }
 
@@ -20,6 +22,7 @@ interface Reply {
   readonly events: readonly { readonly id: string; readonly event: unknown }[];
   readonly next: string;
   readonly more: boolean;
+  readonly ticket: string;
 }
 
 /** Calls a route of a gateway. A body makes it a POST. */

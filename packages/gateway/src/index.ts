@@ -34,6 +34,8 @@ export {
   type TokenRole,
   type Tokens,
 } from "./listen/tokens.ts";
+export { strangersMayRead, strangersMaySubmit } from "./http/strangers.ts";
+export { OwnToken, tokenAdvice } from "./listen/own-token.ts";
 export { requireUsers } from "./listen/token-users.ts";
 export { formatAddress, isLoopback, parseAddress, type Address } from "./listen/address.ts";
 export { eventDocument } from "./http/event-hub.ts";

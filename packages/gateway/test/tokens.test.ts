@@ -45,9 +45,11 @@ test("a full pool of signers closes only an idle one, and forgets one that did n
   let [opened, closed] = [0, 0];
   const pool = createSignerPool({
     shared,
-    keyOf: namedTestKey,
+    keyOf: (token = "") => namedTestKey(token),
     open: async () =>
-      opened++ === 0 ? Promise.reject(new RangeError()) : { ...shared, close: async () => void closed++ },
+      opened++ === 0
+        ? Promise.reject(new RangeError())
+        : { ...shared, isStopped: () => false, close: async () => void closed++ },
   });
   await expect(pool.query(1, { token: "0" })).rejects.toThrow(RangeError);
   let finish = (_: unknown): void => undefined;

@@ -5,7 +5,7 @@ import {
   type Connection,
   type Gateway as CommonGateway,
   type GatewayGuard,
-  type GatewayOptions as CommonOptions,
+  type MirrorGatewayOptions as CommonOptions,
 } from "@narses/cli";
 import { openHistory, type FolderOptions } from "./history-folder.ts";
 import { PAGE_HEADER } from "./page-header.ts";
@@ -29,7 +29,7 @@ const REFUSED: Readonly<Record<string, number>> = {
 };
 
 export interface GatewayOptions
-  extends Pick<CommonOptions, "host" | "port" | "tokens" | "tlsFiles">,
+  extends Pick<CommonOptions, "host" | "port" | "tokens" | "ownTokens" | "tlsFiles" | "behindProxy">,
     FolderOptions,
     Pick<SourceOptions, "otherClients"> {
   /** The number of latest blocks that an empty history reads first. */
@@ -66,19 +66,16 @@ const isOwnPage = ({ url, headers }: Request): boolean =>
   new URL(url).pathname.startsWith("/assets/") || headers.has(PAGE_HEADER);
 
 /**
- * @throws CommandError PORT_IN_USE, ADDRESS_INVALID, or TOKENS_NEEDED when the host is not loopback and there are no
- * tokens, and the errors of `openHistory`.
+ * @throws CommandError PORT_IN_USE, ADDRESS_INVALID, TOKENS_NEEDED or TLS_NEEDED, and the errors of `openHistory`.
  */
 export async function startGateway(connection: Connection, options: GatewayOptions): Promise<Gateway> {
-  const { tokens, site, extend } = options;
+  const { site, extend } = options;
   const { history, close } = await openHistory(connection.epochs.clusterId, options);
   const source = new Source(connection, { ...options, history });
   const gateway = await startWith({
     ...options,
     isOwnPage,
     connection: () => connection,
-    // With tokens, this gateway serves plain HTTP on any address, and leaves TLS to a proxy.
-    behindProxy: tokens !== undefined,
     rate: RATE,
     bodyBytesMax: BODY_BYTES_MAX,
     refusalStatus: REFUSED,

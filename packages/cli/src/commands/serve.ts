@@ -1,11 +1,25 @@
 /** `serve` runs the HTTP gateway of any application until it receives a signal. */
 import { once } from "node:events";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { Epochs, type AppClient } from "@narses/client";
-import { toHex, type Application, type SigningKey } from "@narses/core";
-import type { ClosingSigner, KeyedTokens, KeyJournal, MirrorGatewayOptions } from "@narses/gateway";
+import type { Application, ClusterConfig } from "@narses/core";
+import {
+  checkExposure,
+  isLoopback,
+  KeyJournal,
+  OwnToken,
+  readTokenFile,
+  startGateway,
+  strangersMayRead,
+  strangersMaySubmit,
+  tokenAdvice,
+  type KeyedTokens,
+  type MirrorGatewayOptions,
+  type Tokens,
+} from "@narses/gateway";
 import type { Command } from "commander";
-import { loadClientKey, openWithKey, withConnection, type Connection, type Opening } from "../connection.ts";
+import { openWithKey, withConnection, type Connection, type Opening } from "../connection.ts";
 import type { CommandContext, Runner } from "../context.ts";
 import { usage } from "../failure.ts";
 import type { KeptMirror } from "../gateway-mirror.ts";
@@ -26,28 +40,10 @@ interface ServeFlags extends ClientFlags, AppFlags, ListenFlags {
 /** Each connection of the gateway may wait for a forwarded bundle, or for a call to every replica. */
 const CALLS_MAX = 4_096;
 
-/** Returns the key of a token, unless the gateway signs for it with its own. */
-type KeyOf = (token: string) => SigningKey | undefined;
+/** How often the gateway looks whether a plan has closed its cluster to strangers. */
+const CLOSED_POLL_MS = 500;
 
-interface Signing {
-  readonly flags: ServeFlags;
-  readonly opening: Opening;
-  readonly journal: KeyJournal | undefined;
-  readonly keyOf: KeyOf;
-  readonly tokens: KeyedTokens | undefined;
-}
-
-/** Loads the keys of all tokens now, so that a bad key file stops the start. */
-async function keysOf(connection: Connection, flags: ServeFlags, tokens: KeyedTokens | undefined): Promise<KeyOf> {
-  const keys = new Map<string | undefined, SigningKey>();
-  for (const file of tokens?.keyFiles ?? []) {
-    const key = await loadClientKey({ ...flags, key: file });
-    if (toHex(key.publicKey) !== connection.publicKey) keys.set(file, key);
-  }
-  const { requireUsers } = await import("@narses/gateway");
-  if (tokens !== undefined) requireUsers(tokens, (file) => toHex((keys.get(file) ?? connection.key).publicKey));
-  return (token) => keys.get(tokens?.keyFileOf(token));
-}
+const NO_TOKENS: Tokens = { roleOf: () => undefined };
 
 async function mirrorOf({ epochs }: Connection, flags: ServeFlags, opening: Opening, dir: string): Promise<KeptMirror> {
   const { keepMirror } = await import("../gateway-mirror.ts");
@@ -56,87 +52,101 @@ async function mirrorOf({ epochs }: Connection, flags: ServeFlags, opening: Open
   return keepMirror({ app: opening.app as Application, dir, connect, note: (text) => opening.note?.(text) });
 }
 
-async function signerOf(connection: Connection, signing: Signing): Promise<ClosingSigner> {
-  const { flags, opening, journal, keyOf, tokens } = signing;
-  const parts = { app: opening.app, journal, userOf: (token = "") => tokens?.userOf(token) };
-  const { awaitQuorum, createSigner, createSignerPool } = await import("@narses/gateway");
-  return createSignerPool({
-    shared: createSigner(connection, parts),
-    keyOf,
-    async open(key) {
-      await awaitQuorum(connection);
-      const own = await openWithKey(flags, { ...opening, cluster: connection.epochs.file }, key);
-      return { ...createSigner(own, { ...parts, isOfToken: true }), close: () => own.close() };
-    },
-  });
-}
-
-const NO_TOKENS: KeyedTokens = {
-  roleOf: () => undefined,
-  keyFiles: new Set(),
-  keyFileOf: () => undefined,
-  userOf: () => undefined,
-  writers: [],
-};
+const isByParty = ({ parameters }: ClusterConfig): boolean => parameters.admitsByParty === true;
 
 /** Opening the connection reports a cluster file that cannot be read. */
 const admitsByParty = (flags: ServeFlags): Promise<boolean> =>
   readCluster(flags)
-    .then((file) => new Epochs(file).current.cluster.parameters.admitsByParty === true)
+    .then((file) => isByParty(new Epochs(file).current.cluster))
     .catch(() => false);
 
-async function serve({ output, signal }: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
-  const { checkExposure, KeyJournal, readTokenFile } = await import("@narses/gateway");
-  const { startGateway } = await import("@narses/gateway");
-  const { behindProxy, rate, forwardOnly = false } = flags;
-  const { note } = output;
+const stateOf = (flags: ServeFlags): string => flags.state ?? join(flags.dir ?? ".", "gateway");
+
+type Listening = Omit<MirrorGatewayOptions, "connection" | "note"> & {
+  readonly given: KeyedTokens | undefined;
+  readonly ownTokens: OwnToken | undefined;
+};
+
+async function listeningOf(flags: ServeFlags): Promise<Listening> {
+  const { behindProxy = false, rate } = flags;
   const { tokens: tokenFile, ...address } = flags;
   const given = tokenFile === undefined ? undefined : readTokenFile(tokenFile, { withKeys: true });
-  const isByParty = await admitsByParty(flags);
-  if (isByParty && flags.mirror !== true)
+  const hasParties = await admitsByParty(flags);
+  if (hasParties && flags.mirror !== true)
     throw usage("this cluster admits by party, and only a mirror can check the keys; add --mirror and --app", "mirror");
-  if (!isByParty && given === undefined && !forwardOnly && flags.allowOrigin !== undefined)
-    note(
-      "warning: every page of the allowed origins can submit with the gateway's key; add --forward-only or --tokens",
-    );
-  // Pages need no token among parties. The empty list keeps the gateway closed if the cluster gives that choice up.
-  const tokens = given ?? (isByParty ? NO_TOKENS : undefined);
+  const place = readListenOptions(address);
+  // The gateway prints its own token, so that token must not be of use from other machines.
+  const isLocal = isLoopback(place.host) && !behindProxy;
+  const ownTokens = given === undefined && isLocal ? new OwnToken(stateOf(flags)) : undefined;
   const listening = {
-    ...readListenOptions(address),
-    tokens,
+    ...place,
+    // Pages need no token among parties. This list keeps the gateway closed if the cluster gives that choice up.
+    tokens: given ?? (hasParties ? (ownTokens ?? NO_TOKENS) : undefined),
     behindProxy,
     allowedOrigins: flags.allowOrigin ?? [],
     rate: rate === undefined ? undefined : { perSecond: rate, burst: 4 * rate },
   };
   checkExposure(listening);
+  return { ...listening, given, ownTokens };
+}
+
+/** A gateway that signs nothing can only show events and receipts for a token, and among parties not even those. */
+const needsToken = (cluster: ClusterConfig, { forwardOnly }: ServeFlags): boolean =>
+  forwardOnly === true ? !strangersMayRead(cluster) && !isByParty(cluster) : !strangersMaySubmit(cluster);
+
+interface Running {
+  readonly url: string;
+  readonly epochs: Epochs;
+  readonly ownTokens: OwnToken | undefined;
+}
+
+/** Prints the address, and a token as soon as callers need one. It resolves when the gateway must stop. */
+async function announce({ output, signal }: CommandContext, flags: ServeFlags, running: Running): Promise<void> {
+  const { url, epochs, ownTokens } = running;
+  const { clusterId } = epochs;
+  const tokenIfNeeded = (): string | undefined =>
+    needsToken(epochs.current.cluster, flags) ? ownTokens?.make(output.note) : undefined;
+  const adviceOn = (token: string): string => tokenAdvice(token, `${url}/events?limit=10`);
+  let token = tokenIfNeeded();
+  const ready = `ready ${url} (cluster ${clusterId}); ${url}/openapi.json lists the routes`;
+  output.result({ ready: true, url, clusterId, token }, token === undefined ? ready : `${ready}\n${adviceOn(token)}`);
+  while (!signal.aborted) {
+    await delay(CLOSED_POLL_MS, undefined, { signal }).catch(() => undefined);
+    if (token !== undefined) continue;
+    token = tokenIfNeeded();
+    if (token !== undefined) output.note(adviceOn(token));
+  }
+}
+
+async function serve(context: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
+  const { signerOf } = await import("../gateway-signer.ts");
+  const { signal } = context;
+  const { note } = context.output;
+  const { forwardOnly = false } = flags;
+  const { given: tokens, ...listening } = await listeningOf(flags);
+  const { ownTokens } = listening;
   const app = await appOf(product, flags);
   if (flags.mirror === true && app === undefined)
     throw usage("a mirror runs the application's rules; add --app with their folder", "mirror");
   const opening = { signal, note, app, anonymous: forwardOnly, isLasting: true, limits: { calls: CALLS_MAX } };
   await withConnection(flags, opening, async (connection) => {
-    const { clusterId } = connection.epochs;
-    const state = flags.state ?? join(flags.dir ?? ".", "gateway");
-    const journal = forwardOnly ? undefined : await KeyJournal.open(state, clusterId, note);
+    const { epochs } = connection;
+    const state = stateOf(flags);
+    const journal = forwardOnly ? undefined : await KeyJournal.open(state, epochs.clusterId, note);
     let mirror: KeptMirror | undefined;
     try {
-      const keyOf = await keysOf(connection, flags, forwardOnly ? undefined : tokens);
-      const signer = forwardOnly ? undefined : await signerOf(connection, { flags, opening, journal, keyOf, tokens });
+      const signer = forwardOnly
+        ? undefined
+        : await signerOf(connection, { flags, opening, journal, tokens, ownTokens });
       // A restored cluster has another id, and must not find the state of the lost one.
-      const directory = join(state, `mirror-${clusterId.slice(0, 16)}`);
+      const directory = join(state, `mirror-${epochs.clusterId.slice(0, 16)}`);
       mirror = flags.mirror === true ? await mirrorOf(connection, flags, opening, directory) : undefined;
-      const callerOf = (token = ""): Promise<Uint8Array | undefined> =>
-        Promise.resolve(signer && (keyOf(token) ?? connection.key).publicKey);
+      const callerOf = (token?: string): Promise<Uint8Array | undefined> => Promise.resolve(signer?.publicKeyOf(token));
       const ownMirror = mirror && { ...mirror, callerOf };
       const options: MirrorGatewayOptions = { ...listening, note, signer, ownMirror, connection: () => connection };
       const gateway = await startGateway(options);
-      const aborted = signal.aborted ? Promise.resolve() : once(signal, "abort");
-      await Promise.race([mirror?.tried, aborted]);
-      const { url } = gateway;
-      output.result(
-        { ready: true, url, clusterId },
-        `ready ${url} (cluster ${clusterId}); ${url}/openapi.json lists the routes`,
-      );
-      await aborted;
+      await Promise.race([mirror?.tried, signal.aborted || once(signal, "abort")]);
+      await announce(context, flags, { url: gateway.url, epochs, ownTokens });
       await gateway.close();
       await signer?.close();
     } finally {

@@ -123,8 +123,7 @@ function checkGateway(options: JobOptions, address: Address, isService: boolean)
   const [tlsCert, tlsKey, ca] = flags.map((flag) => options.get(flag));
   const tokens = options.get("--tokens");
   const checksTokens = options.offers("--tokens") ? tokens !== undefined : undefined;
-  // The ledger's gateway has no --behind-proxy, and assumes a proxy if it has tokens.
-  const behindProxy = options.offers("--behind-proxy") ? options.has("--behind-proxy") : checksTokens;
+  const behindProxy = options.has("--behind-proxy");
   try {
     const tlsFiles = tlsFilesOf({ ...(tlsCert && { tlsCert }), ...(tlsKey && { tlsKey }) }, ca);
     if (isService) checkServiceExposure({ address, checksTokens }, tlsFiles);

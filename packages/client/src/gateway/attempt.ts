@@ -84,7 +84,7 @@ export class Attempt {
     const isOwn = typeof code === "string" && /^[A-Z][A-Z\d_]*$/.test(code) && typeof message === "string";
     const answered = `answered ${path} with ${status}`;
     if (!isOwn) return this.lost(`${answered}, which a proxy may have sent; check the address`, { status });
-    // The cluster has begun to admit by party.
+    // The cluster has begun to restrict reading.
     this.#gateways.wasAskedForKey ||= code === "KEY_NEEDED";
     if (status > 500 || status === 429 || code === "KEY_NEEDED")
       return this.lost(`${answered}: ${message}`, { status, code });

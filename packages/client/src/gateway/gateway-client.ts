@@ -121,7 +121,10 @@ class HttpClient implements GatewayClient {
     const proofs = keyProofs(options);
     options.gateways.prove = async (signal, isStale) => {
       if (isStale) await this.#fetchLinks(signal);
-      return epochs.current.cluster.parameters.admitsByParty === true ? proofs(signal) : undefined;
+      const { parameters, reads } = epochs.current.cluster;
+      const needsProof =
+        parameters.admitsByParty === true || (reads !== undefined && options.gateways.token === undefined);
+      return needsProof ? proofs(signal) : undefined;
     };
     const supply = liveSupplyOf({ ...options, streams: this.#streams, closing: this.#closing.signal });
     this.#live = new LiveAnswers(supply, systemTimers, PAGE_QUESTION_BYTES_MAX);

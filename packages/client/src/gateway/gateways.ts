@@ -5,7 +5,7 @@ const CALL_PATIENCE_MS_MIN = 2_000;
 /** The gateways of a client. It uses one until that fails, and then the next. */
 export class Gateways {
   readonly token: string | undefined;
-  /** Returns the proof of the page's key, if the cluster admits by party. `isStale` first fetches the newest epoch. */
+  /** Returns the proof of the page's key, if the gateway needs one. `isStale` first fetches the newest epoch. */
   prove: ((signal: AbortSignal, isStale: boolean) => Promise<string | undefined>) | undefined;
   /** True after a gateway has asked for a key, until the next request. */
   wasAskedForKey = false;

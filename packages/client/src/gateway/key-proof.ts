@@ -1,5 +1,5 @@
 /**
- * Proves a page's key to a gateway, for events and receipts in a cluster that admits by party. The proof travels in place
+ * Proves a page's key to a gateway, for events and receipts in a cluster that restricts reading. The proof travels in place
  * of a token. It signs a live request without questions, which no other route accepts.
  */
 import { toHex } from "@narses/core";

@@ -11,7 +11,7 @@ import { answerTo, HttpError } from "./http-error.ts";
 import { jsonResponse, readJson } from "./json.ts";
 import { openApiDocument } from "./openapi.ts";
 import type { GatewayOptions, MirrorGatewayOptions } from "./options.ts";
-import { PartyGate } from "./party-gate.ts";
+import { KeyGate } from "./key-gate.ts";
 import { addRoutes } from "./routes.ts";
 import { sendPage } from "../listen/http.ts";
 import { gatewayPages, replicaMetrics, type Pages } from "../listen/pages.ts";
@@ -105,7 +105,7 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
   const { connection, note, signer, bodyBytesMax = GATEWAY_BODY_BYTES_MAX, refusalStatus = {} } = options;
   const app = new Hono();
   const guard = createGuard(options);
-  const gate = new PartyGate(options, guard);
+  const gate = new KeyGate(options, guard);
   const streams = new EventStreams(guard);
   const further = atOnce(options.routes?.(gate.forFurtherRoutes), "startGateway: `routes` must be synchronous");
   const pages = gatewayPages(

@@ -10,7 +10,7 @@ import { HttpError, invalidRequest } from "./http-error.ts";
 import { JSON_HEADERS } from "./json.ts";
 import type { GatewayConnection } from "./options.ts";
 import { ALIVE, STREAM_HEADERS, streamResponse, type Outlet } from "./outlet.ts";
-import type { MayShow } from "./party-gate.ts";
+import type { MayShow } from "./key-gate.ts";
 import { awaitQuorum } from "./quorum.ts";
 
 /** The most event streams of a gateway. A further one gets the status 503, unless another caller has more. */

@@ -5,7 +5,7 @@
 import type { HttpBindings } from "@hono/node-server";
 import { atOnce } from "@narses/core";
 import { HttpError } from "./http-error.ts";
-import type { GatewayGuard, GatewayOptions } from "./options.ts";
+import type { GatewayGuard, GatewayOptions, MirrorGatewayOptions } from "./options.ts";
 import { createRateLimit } from "./rate-limit.ts";
 import { nameOfToken } from "../listen/tickets.ts";
 import { bearerToken, mayAct, type TokenRole, type Tokens } from "../listen/tokens.ts";
@@ -80,6 +80,8 @@ export interface Guard extends GatewayGuard {
   admit(asked: Asked, cost: number): void;
   /** Names the caller of a request that was allowed. */
   callerOf(asked: Asked): Caller;
+  /** Returns whether the gateway demands no token, and the caller has none that stands for the gateway's key. */
+  isStranger(asked: Asked): boolean;
   /** Checks the token of a reader. A reader of events may have a ticket instead. */
   checkReader(asked: Asked): void;
   /** Adds to the cost of a request that was allowed. */
@@ -94,7 +96,7 @@ export function ticketIn({ url }: Request): string | undefined {
 
 const addressOf = (env: unknown): string => (env as HttpBindings).incoming.socket.remoteAddress ?? "";
 
-export function createGuard({ tokens, rate, behindProxy }: GatewayOptions): Guard {
+export function createGuard({ tokens, ownTokens, rate, behindProxy }: MirrorGatewayOptions): Guard {
   const limit = rate === undefined ? undefined : createRateLimit(rate, () => performance.now());
   const checkRate = (env: unknown, cost: number): void => {
     const seconds = Math.ceil((limit?.take(addressOf(env), cost) ?? 0) / 1_000);
@@ -117,6 +119,12 @@ export function createGuard({ tokens, rate, behindProxy }: GatewayOptions): Guar
     allow({ req, env }, needed, cost) {
       checkRate(env, cost);
       if (tokens !== undefined) checkToken(req.raw, tokens, needed);
+    },
+    isStranger({ req }) {
+      if (tokens !== undefined) return false;
+      const ticket = ticketIn(req.raw);
+      if (ticket !== undefined) return ownTokens?.admitsTicket?.(ticket) !== true;
+      return ownTokens?.roleOf(tokenOf(req.raw) ?? "") === undefined;
     },
     checkReader({ req }) {
       if (tokens === undefined) return;

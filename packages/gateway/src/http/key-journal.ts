@@ -3,6 +3,7 @@
  * these keys, so a damaged journal is refused and never rebuilt.
  * The records are JSON under these keys:
  * - `format`: `{ version: 1, clusterId }`
+ * - `retired`: the time at which a gateway first opened the journal only to read it
  * - `key/<key>`: a `KeyRecord`. For a token with its own signing key, `<key>` begins with that public key and "\n".
  * - `age/<time of first use, 15 digits>/<key>`: nothing; it orders the keys for expiry
  */
@@ -57,13 +58,23 @@ async function requireOwn(records: RecordStore, clusterId: string): Promise<void
   throw new CommandError(code, EXIT.setup, message, { directory });
 }
 
+async function retire(records: RecordStore): Promise<number> {
+  const [stored] = await records.get(["retired"]);
+  if (stored !== undefined) return Number(stored);
+  const nowMs = Date.now();
+  await records.write(new Map([["retired", String(nowMs)]]));
+  return nowMs;
+}
+
 export class KeyJournal {
+  readonly #retiredMs: number;
   readonly #records: RecordStore;
   readonly #note: (text: string) => void;
   readonly #timer: NodeJS.Timeout;
   #noted = "";
 
-  private constructor(records: RecordStore, note: (text: string) => void) {
+  private constructor(records: RecordStore, retiredMs: number, note: (text: string) => void) {
+    this.#retiredMs = retiredMs;
     this.#records = records;
     this.#note = note;
     // A sweep that fails only keeps the keys for longer.
@@ -84,7 +95,7 @@ export class KeyJournal {
       if (!existsSync(directory) || !readdirSync(directory).some((name) => JOURNAL_FILE.test(name))) return undefined;
       records = await openRecords(directory);
       await requireOwn(records, clusterId);
-      return new KeyJournal(records, note);
+      return new KeyJournal(records, await retire(records), note);
     } catch (error) {
       await records?.close();
       throw error instanceof CommandError ? error : explained(directory, error);
@@ -103,6 +114,11 @@ export class KeyJournal {
       const advice = "repeat the request with the same key when its operator has repaired that";
       throw new HttpError(503, code, `the gateway cannot use its idempotency keys; ${advice}`);
     }
+  }
+
+  /** The gateway that wrote this journal has taken no request for at least this long. */
+  ageMs(): number {
+    return Date.now() - this.#retiredMs;
   }
 
   /** Removes the keys that have expired. */

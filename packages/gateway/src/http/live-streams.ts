@@ -18,7 +18,7 @@ import { LiveChanges } from "./live-changes.ts";
 import { encodedQuestion, heldIn, liveBodyOf, verifiedRequest } from "./live-request.ts";
 import type { GatewayMirror, GatewayOptions } from "./options.ts";
 import { ALIVE, type Outlet } from "./outlet.ts";
-import type { MayShow, PartyGate } from "./party-gate.ts";
+import type { MayShow, KeyGate } from "./key-gate.ts";
 import { awaitQuorum } from "./quorum.ts";
 
 /** The most streams of live answers of a gateway. A further one gets the status 503, unless another caller has more. */
@@ -26,7 +26,7 @@ export const GATEWAY_LIVE_STREAMS_MAX = 300;
 
 interface Parts extends GatewayOptions {
   readonly guard: Guard;
-  readonly gate: PartyGate;
+  readonly gate: KeyGate;
   readonly mirror: GatewayMirror;
 }
 
@@ -112,8 +112,8 @@ export class LiveStreams {
     if (body.signed !== undefined) {
       await gate.allowPublic(asked, "writer", 0);
       const request = verifiedRequest(body, (await connection()).epochs.clusterId);
-      await gate.allowSigner(() => request.publicKey);
-      return { request };
+      await gate.allowSigner(asked, () => request.publicKey);
+      return { request, mayShow: gate.mayAnswer(asked, request.publicKey) };
     }
     const mayShow = await gate.allowToken(asked, "reader", 0);
     const publicKey = await mirror.callerOf(tokenOf(asked.req.raw));

@@ -78,7 +78,10 @@ export interface GatewayOptions {
   readonly note: (text: string) => void;
   /** Without a signer, the gateway has no `/submit` and no `/query`, and only forwards what others have signed. */
   readonly signer?: GatewaySigner | undefined;
-  /** The access tokens, from `readTokens`. Any address other than loopback needs them. */
+  /**
+   * The access tokens, from `readTokens`. Any address other than loopback needs them. Without them, a caller gets only
+   * what the replicas would give to it, so a cluster that admits only known keys needs them too.
+   */
   readonly tokens?: Tokens | undefined;
   /** The certificate chain and its private key in PEM format. The gateway then serves HTTPS. */
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
@@ -127,7 +130,9 @@ export interface GatewayMirror {
   ) => Promise<void>;
 }
 
-/** The options with which the commands of Narses start a gateway. No release promises `ownMirror`. */
+/** The options with which the commands of Narses start a gateway. No release promises these two. */
 export interface MirrorGatewayOptions extends GatewayOptions {
   readonly ownMirror?: GatewayMirror | undefined;
+  /** A gateway without `tokens` does not take the holders of these for strangers. Their roles do not count. */
+  readonly ownTokens?: Tokens | undefined;
 }

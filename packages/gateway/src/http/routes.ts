@@ -9,7 +9,7 @@ import { ORDERED_COST, tokenOf, type Guard } from "./guard.ts";
 import { HttpError, invalidRequest } from "./http-error.ts";
 import { jsonResponse, readJson } from "./json.ts";
 import type { GatewayConnection, GatewayOptions } from "./options.ts";
-import type { MayShow, PartyGate } from "./party-gate.ts";
+import type { MayShow, KeyGate } from "./key-gate.ts";
 import { awaitQuorum, executedSeq, whyNotReady } from "./quorum.ts";
 import { addSigningRoutes } from "./signing-routes.ts";
 import { GATEWAY_TICKET_AGE_MS_MAX, hashOf, ticketOf } from "../listen/tickets.ts";
@@ -17,7 +17,7 @@ import { GATEWAY_TICKET_AGE_MS_MAX, hashOf, ticketOf } from "../listen/tickets.t
 export interface RouteParts {
   readonly options: GatewayOptions;
   readonly guard: Guard;
-  readonly gate: PartyGate;
+  readonly gate: KeyGate;
   readonly streams: EventStreams;
 }
 
@@ -83,7 +83,7 @@ export function addRoutes(app: Hono, { options, guard, gate, streams }: RoutePar
       throw new HttpError(409, "EPOCH_STALE", message, "epoch");
     }
     const bytes = Buffer.from(bundle, "base64");
-    await gate.allowSigner(async () => signerOf(bytes, await connection()));
+    await gate.allowSigner(context, async () => signerOf(bytes, await connection()));
     return jsonResponse({ outcomes: await forwardBundle(await connection(), bytes) });
   });
   app.get("/events", async (context) => {

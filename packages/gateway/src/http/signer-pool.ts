@@ -1,4 +1,4 @@
-/** Signs for the tokens that have a key of their own. Each such key needs a connection, which opens on first use. */
+/** Signs for the callers that have a key other than the gateway's. Each such key needs a connection, which opens on first use. */
 import { toHex, type SigningKey } from "@narses/core";
 import { HttpError } from "./http-error.ts";
 import type { GatewaySigner, SignedAnswer } from "./options.ts";
@@ -8,15 +8,18 @@ export const GATEWAY_SIGNERS_MAX = 64;
 
 export type ClosingSigner = GatewaySigner & { close(): Promise<void> };
 
+/** A signer stops for good when the cluster denies its key. */
+type KeySigner = ClosingSigner & { isStopped(): boolean };
+
 interface PoolParts {
-  /** Signs for the tokens without a key. */
+  /** Signs for the callers to whom `keyOf` gives no key. */
   readonly shared: GatewaySigner;
-  readonly keyOf: (token: string) => SigningKey | undefined;
-  readonly open: (key: SigningKey) => Promise<ClosingSigner>;
+  readonly keyOf: (token: string | undefined) => SigningKey | undefined;
+  readonly open: (key: SigningKey) => Promise<KeySigner>;
 }
 
 interface Member {
-  readonly signer: Promise<ClosingSigner>;
+  readonly signer: Promise<KeySigner>;
   requests: number;
 }
 
@@ -42,7 +45,7 @@ export function createSignerPool({ shared, keyOf, open }: PoolParts): ClosingSig
     token: string | undefined,
     use: (signer: GatewaySigner) => Promise<SignedAnswer>,
   ): Promise<SignedAnswer> {
-    const key = token === undefined ? undefined : keyOf(token);
+    const key = keyOf(token);
     if (key === undefined) return use(shared);
     const name = toHex(key.publicKey);
     let member = members.get(name);
@@ -54,10 +57,17 @@ export function createSignerPool({ shared, keyOf, open }: PoolParts): ClosingSig
     members.delete(name);
     members.set(name, member);
     member.requests++;
+    let signer: KeySigner | undefined;
     try {
-      return await use(await member.signer);
+      signer = await member.signer;
+      return await use(signer);
     } finally {
       member.requests--;
+      // The cluster may admit the key again, so the next request connects anew.
+      if (signer?.isStopped() === true && members.get(name) === member) {
+        members.delete(name);
+        void closeMember(member);
+      }
     }
   }
 

@@ -9,13 +9,25 @@ import type { SigningConnection, GatewaySigner, SignedAnswer } from "./options.t
 import { awaitQuorum } from "./quorum.ts";
 import { receiptText } from "./receipts.ts";
 
-export interface SignerParts {
+type EarlierAnswer = (key: string, operation: unknown) => Promise<SignedAnswer | undefined>;
+
+interface SignerParts {
   readonly app: Application | undefined;
-  readonly journal: KeyJournal | undefined;
+  readonly journal?: KeyJournal | undefined;
   /** True if the connection has the key of a token, and not the gateway's own. */
   readonly isOfToken?: boolean;
   /** Returns the name of a token's user, if its line has one. */
   readonly userOf?: (token: string | undefined) => string | undefined;
+  /** Returns the answer to a request that another key has signed before. */
+  readonly earlierAnswer?: EarlierAnswer;
+}
+
+interface Signer extends GatewaySigner {
+  /**
+   * A gateway that kept a journal signed for strangers with its own key. This returns the answer that such a request
+   * got, for as long as the cluster may remember one. It executes no new operation.
+   */
+  readonly answerBeforeUpgrade: EarlierAnswer;
 }
 
 const usedWithoutName = (): HttpError =>
@@ -36,9 +48,9 @@ async function answerIn(text: string, { client, epochs }: SigningConnection): Pr
   throw new NarsesError("APP_REJECTED", result.message, { ...result, seq, receipt: decoded.ok && decoded.value });
 }
 
-export function createSigner(connection: SigningConnection, parts: SignerParts): GatewaySigner {
+export function createSigner(connection: SigningConnection, parts: SignerParts): Signer {
   const { client, epochs } = connection;
-  const { app, journal, isOfToken = false, userOf } = parts;
+  const { app, journal, isOfToken = false, userOf, earlierAnswer } = parts;
   // No idempotency key contains a line break, so no user can reach the records of another.
   const journalPrefix = isOfToken ? `${toHex(connection.key.publicKey)}\n` : "";
   const answerOf = ({ result, seq, receipt }: Submitted): SignedAnswer => ({
@@ -66,7 +78,16 @@ export function createSigner(connection: SigningConnection, parts: SignerParts):
     throw usedWithoutName();
   }
 
+  async function answerBeforeUpgrade(key: string, operation: unknown): Promise<SignedAnswer | undefined> {
+    const { idempotencyMs = 0 } = epochs.current.cluster.parameters;
+    const mayBeInCluster = journal !== undefined && journal.ageMs() < idempotencyMs;
+    let earlier = await inJournal(key, operation);
+    if (mayBeInCluster) earlier ??= await reserve(connection, key, operation);
+    return earlier === undefined ? undefined : answerFrom(earlier);
+  }
+
   return {
+    answerBeforeUpgrade,
     app: () => Promise.resolve(approvedRules(app, epochs)),
     async submit(operation, key, request) {
       if (key === undefined) {
@@ -75,6 +96,8 @@ export function createSigner(connection: SigningConnection, parts: SignerParts):
       }
       conforming("operation", approvedRules(app, epochs)?.operation, operation);
       requireEncodable(operation);
+      const earlier = await earlierAnswer?.(key, operation);
+      if (earlier !== undefined) return earlier;
       const user = userOf?.(request?.token);
       if (user !== undefined) return answerOf(await submitAs(user, key, operation));
       return answerFrom((await inJournal(key, operation)) ?? (await submitOnce(connection, key, operation)));

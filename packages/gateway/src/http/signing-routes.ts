@@ -9,7 +9,7 @@ import { answerTo, HttpError, invalidRequest } from "./http-error.ts";
 import { jsonResponse, readJson } from "./json.ts";
 import type { GatewaySigner, MirrorGatewayOptions, SignedAnswer } from "./options.ts";
 import { whileConnected } from "./outlet.ts";
-import type { PartyGate } from "./party-gate.ts";
+import type { KeyGate } from "./key-gate.ts";
 import { awaitQuorum } from "./quorum.ts";
 
 /** The most operations in one request to `/submit-many`. A longer list gets the status 400. */
@@ -90,7 +90,7 @@ async function query(
 
 export function addSigningRoutes(
   app: Hono,
-  { guard, gate }: { readonly guard: Guard; readonly gate: PartyGate },
+  { guard, gate }: { readonly guard: Guard; readonly gate: KeyGate },
   signer: GatewaySigner,
   options: MirrorGatewayOptions,
 ): void {

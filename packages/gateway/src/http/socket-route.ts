@@ -12,7 +12,7 @@ import { checkSender, type Asked, type Guard } from "./guard.ts";
 import { answerTo, HttpError, invalidRequest } from "./http-error.ts";
 import type { LiveStreams } from "./live-streams.ts";
 import type { GatewayOptions } from "./options.ts";
-import type { PartyGate } from "./party-gate.ts";
+import type { KeyGate } from "./key-gate.ts";
 import { SocketOutlet } from "./socket-outlet.ts";
 
 /** A gateway closes a WebSocket on which no stream has begun for this long. */
@@ -28,7 +28,7 @@ const CLOSING_MS = 1_000;
 export interface SocketParts {
   readonly options: GatewayOptions;
   readonly guard: Guard;
-  readonly gate: PartyGate;
+  readonly gate: KeyGate;
   readonly events: EventStreams;
   readonly live: LiveStreams | undefined;
   readonly bodyBytesMax: number;

@@ -7,7 +7,10 @@ import {
   clusterPath,
   examples,
   integerOption,
+  OwnToken,
   readListenOptions,
+  strangersMaySubmit,
+  tokenAdvice,
   type ClientFlags,
   type Command,
   type CommandContext,
@@ -16,6 +19,7 @@ import {
 } from "@narses/cli";
 
 interface ServeFlags extends ClientFlags, ListenFlags {
+  readonly behindProxy?: boolean;
   readonly blocks: number;
   readonly state?: string;
 }
@@ -35,21 +39,29 @@ async function serve(
   const { readSite } = await import("../../gateway/site.ts");
   const { withConnection } = await import("../connection.ts");
   const { note } = context.output;
-  const listening = readListenOptions(flags);
   const site = await readSite();
   const folder = {
     state: flags.state ?? join(flags.dir ?? dirname(clusterPath(flags)), "statements"),
     mayBeTemporary: flags.state === undefined,
   };
+  const ownTokens = flags.tokens === undefined ? new OwnToken(folder.state) : undefined;
+  const listening = { ...readListenOptions(flags), behindProxy: flags.behindProxy, ownTokens };
   await withConnection(
     flags,
     { anonymous: true, replicasNeeded: 1, signal: context.signal, note },
     async (connection) => {
       const gateway = await startGateway(connection, { ...listening, ...folder, blocks: flags.blocks, site, note });
       note(`The gateway keeps the history of payments in ${gateway.historyDirectory}`);
+      const { url } = gateway;
       // The page checks the gateway's cluster file against the id in this URL. The terminal is a trusted source for it.
-      const page = `${gateway.url}/#cluster=${clusterIdOf(connection.cluster)}`;
-      context.output.result({ ready: true, url: gateway.url, page }, `ready ${page}`);
+      const page = `${url}/#cluster=${clusterIdOf(connection.cluster)}`;
+      const token = strangersMaySubmit(connection.epochs.current.cluster) ? undefined : ownTokens?.make(note);
+      if (token === undefined) context.output.result({ ready: true, url, page }, `ready ${page}`);
+      else {
+        const withToken = `${page}&token=${token}`;
+        const advice = tokenAdvice(token, `${url}/api/v1/summary`);
+        context.output.result({ ready: true, url, page: withToken, token }, `ready ${withToken}\n${advice}`);
+      }
       if (!context.signal.aborted) await once(context.signal, "abort");
       await gateway.close();
     },
@@ -59,6 +71,7 @@ async function serve(
 
 export function addServe(command: Command, runner: Runner): void {
   addListenOptions(addClusterOptions(command, { signs: true }), PORT_DEFAULT)
+    .option("--behind-proxy", "declare that a proxy in front of the gateway terminates TLS")
     .option("--state <DIR>", "directory for the history behind lists, statements and search (default: DIR/statements)")
     .option(
       "--blocks <N>",

@@ -1,15 +1,17 @@
 /**
- * Lets only the keys that have a party use a gateway, if the cluster admits by party. Every request for data must then
- * name a key, by a signature or by a token, and the gateway's mirror judges that key. In any other cluster, only the
- * tokens decide. A cluster can make that choice while the gateway runs, so each request and each write looks again.
+ * Keeps a gateway from showing a caller more than the replicas would. If the cluster admits by party, every request for
+ * data must name a key, by a signature or by a token, and the gateway's mirror judges that key. In any other cluster, a
+ * token is enough, and a stranger gets what the cluster gives to its key or to anybody. A plan can change all that while
+ * the gateway runs, so each request and each write looks again.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { isKeyProof } from "@narses/client";
-import { NarsesError } from "@narses/core";
+import { NarsesError, type ClusterConfig } from "@narses/core";
 import { ticketIn, tokenOf, type Asked, type Guard } from "./guard.ts";
 import { HttpError } from "./http-error.ts";
 import { provenKey } from "./live-request.ts";
 import type { GatewayGuard, MirrorGatewayOptions } from "./options.ts";
+import { requireListedReader, strangerRefused, strangersMayRead, strangersMaySubmit } from "./strangers.ts";
 import type { TokenRole } from "../listen/tokens.ts";
 
 /** Resolves if the caller may see block `seq`, and everything before it. @throws HttpError otherwise. */
@@ -25,17 +27,10 @@ const keyNeeded = (): HttpError =>
 const mirrorNeeded = (): HttpError =>
   new HttpError(503, "UNAVAILABLE", "this cluster admits by party, which only `narses serve --mirror` can check");
 
-const tokensNeeded = (): HttpError =>
-  new HttpError(
-    503,
-    "UNAVAILABLE",
-    "this cluster admits by party, so start the gateway with --tokens, even on loopback",
-  );
-
-export class PartyGate {
+export class KeyGate {
   readonly #options: MirrorGatewayOptions;
   readonly #guard: Guard;
-  #isByParty = false;
+  #cluster: ClusterConfig | undefined;
 
   constructor(options: MirrorGatewayOptions, guard: Guard) {
     this.#options = options;
@@ -46,9 +41,8 @@ export class PartyGate {
   readonly forFurtherRoutes: GatewayGuard = {
     allow: (asked, role, cost) => {
       this.#guard.allow(asked, role, cost);
-      if (!this.#isByParty) return;
-      if (this.#options.routesShareOwnKey !== true) throw mirrorNeeded();
-      if (this.#options.tokens === undefined) throw tokensNeeded();
+      if (this.#isByParty && this.#options.routesShareOwnKey !== true) throw mirrorNeeded();
+      if (this.#keepsOut(asked, strangersMaySubmit)) throw strangerRefused();
     },
   };
 
@@ -68,15 +62,29 @@ export class PartyGate {
     }
   }
 
-  /** Checks the key that has signed a request's body. `keyOf` is called only among parties. */
-  async allowSigner(keyOf: () => Promise<Uint8Array> | Uint8Array): Promise<void> {
-    if (await this.#look()) await this.#admit(await keyOf(), {});
+  /** Checks the key that has signed a request's body. `keyOf` is called only if the key matters. */
+  async allowSigner(asked: Asked, keyOf: () => Promise<Uint8Array> | Uint8Array): Promise<void> {
+    await this.#look();
+    if (this.#needsKey(asked)) await this.#admit(await keyOf(), {});
+  }
+
+  /** The mirror checks the signer of live questions before each answer, but not against a list of readers. */
+  mayAnswer(asked: Asked, publicKey: Uint8Array): MayShow {
+    return async () => {
+      await this.#look();
+      if (this.#cluster !== undefined && this.#needsKey(asked)) requireListedReader(this.#cluster, publicKey);
+    };
   }
 
   /** Allows a request for which the gateway signs. The replicas or the mirror check that key again. */
   async allowToken(asked: Asked, role: TokenRole, cost: number): Promise<MayShow> {
     this.#guard.allow(asked, role, cost);
-    const mayShow = this.#mayShow(() => this.#keyOfToken(tokenOf(asked.req.raw)));
+    const mayRead = this.#mayShow(asked, () => this.#keyOfToken(asked, tokenOf(asked.req.raw)));
+    const mayShow: MayShow = async (seq) => {
+      await this.#look();
+      if (!this.#isByParty && this.#keepsOut(asked, strangersMaySubmit)) throw strangerRefused();
+      await mayRead(seq);
+    };
     await mayShow(0);
     return mayShow;
   }
@@ -86,51 +94,66 @@ export class PartyGate {
     const { raw } = asked.req;
     const token = ticketIn(raw) ?? tokenOf(raw) ?? "";
     this.#guard.admit(asked, cost);
-    const isSigned = ticketIn(raw) === undefined && isKeyProof(token) && (await this.#look());
+    const hasProof = ticketIn(raw) === undefined && isKeyProof(token);
+    if (hasProof) await this.#look();
+    const isSigned = hasProof && (this.#isByParty || this.#guard.isStranger(asked));
     try {
       if (!isSigned) this.#guard.checkReader(asked);
     } catch (error) {
       throw token === "" && (await this.glance()) ? keyNeeded() : error;
     }
     const keyOf = async (): Promise<Uint8Array> =>
-      isSigned ? provenKey(token, (await this.#options.connection()).epochs.clusterId) : this.#keyOfToken(token);
-    const mayShow = this.#mayShow(keyOf);
+      isSigned ? provenKey(token, (await this.#options.connection()).epochs.clusterId) : this.#keyOfToken(asked, token);
+    const mayShow = this.#mayShow(asked, keyOf);
     await mayShow(Infinity);
     return mayShow;
   }
 
-  async #look(): Promise<boolean> {
+  get #isByParty(): boolean {
+    return this.#cluster?.parameters.admitsByParty === true;
+  }
+
+  /** Returns whether the caller is a stranger, and the cluster denies strangers what `strangersMay` asks about. */
+  #keepsOut(asked: Asked, strangersMay: (cluster: ClusterConfig) => boolean): boolean {
+    return this.#cluster !== undefined && !strangersMay(this.#cluster) && this.#guard.isStranger(asked);
+  }
+
+  #needsKey(asked: Asked): boolean {
+    return this.#isByParty || this.#keepsOut(asked, strangersMayRead);
+  }
+
+  async #look(): Promise<void> {
     try {
-      const { epochs } = await this.#options.connection();
-      this.#isByParty = epochs.current.cluster.parameters.admitsByParty === true;
+      this.#cluster = (await this.#options.connection()).epochs.current.cluster;
     } catch {
       // The route meets the same failure when it needs the cluster, and reports it.
     }
-    return this.#isByParty;
   }
 
   /** With `Infinity`, the mirror first catches up with the cluster. */
-  #mayShow(keyOf: () => Promise<Uint8Array>): MayShow {
+  #mayShow(asked: Asked, keyOf: () => Promise<Uint8Array>): MayShow {
     let key: Uint8Array | undefined;
     return async (seq) => {
-      if (!(await this.#look())) return;
+      await this.#look();
+      if (!this.#needsKey(asked)) return;
       key ??= await keyOf();
       await this.#admit(key, seq === Infinity ? { isLatest: true } : { atLeastSeq: seq });
     };
   }
 
-  /** Without tokens, anybody could act with the gateway's own key. */
-  async #keyOfToken(token: string | undefined): Promise<Uint8Array> {
-    const { tokens, ownMirror } = this.#options;
+  async #keyOfToken(asked: Asked, token: string = ""): Promise<Uint8Array> {
+    if (!this.#isByParty) throw strangerRefused(token === "" ? "KEY_NEEDED" : "TOKEN_NEEDED");
+    const { ownMirror } = this.#options;
     if (ownMirror === undefined) throw mirrorNeeded();
-    const key = tokens === undefined ? undefined : await ownMirror.callerOf(token);
+    const key = this.#guard.isStranger(asked) ? undefined : await ownMirror.callerOf(token);
     if (key === undefined) throw keyNeeded();
     return key;
   }
 
   async #admit(key: Uint8Array, state: { readonly isLatest?: boolean; readonly atLeastSeq?: number }): Promise<void> {
+    if (this.#cluster?.reads === "listed") return requireListedReader(this.#cluster, key);
     const admit = this.#options.ownMirror?.admit;
-    if (admit === undefined) throw mirrorNeeded();
+    if (admit === undefined) throw this.#isByParty ? mirrorNeeded() : strangerRefused();
     await admit(key, state).catch((error: unknown) => {
       const isDenied = error instanceof NarsesError && error.code === "ACCESS_DENIED";
       throw isDenied ? new HttpError(403, "ACCESS_DENIED", error.message, "key") : error;
