@@ -51,9 +51,9 @@ function recordMargins(kubelet: Kubelet, { page }: ReturnType<typeof watch>): re
   const isReplica = (name: string) => /^bank-\d+$/.test(name);
   kubelet.onStopped = async (name) => {
     if (!isReplica(name)) return;
-    const answers = await Promise.all([...kubelet.pods.keys()].filter(isReplica).map((pod) => page(pod, "/status")));
+    const answers = await Promise.all([...kubelet.pods.keys()].filter(isReplica).map((pod) => page(pod, "/voters")));
     const running = answers.filter(({ status }) => status === 200).map(({ body }) => JSON.parse(body) as ReplicaStatus);
-    margins.push(running.filter(({ engine }) => engine.silence === undefined).length - (running[0]?.quorum ?? 1));
+    margins.push(running.filter(({ replica, voters }) => voters.includes(replica)).length - (running[0]?.quorum ?? 1));
   };
   return margins;
 }

@@ -12,7 +12,7 @@ import { reservePorts } from "../../../test/support/ports.ts";
 import { createCluster, startReplica } from "../src/index.ts";
 import { startAdmin } from "../src/admin/admin.ts";
 import { expiryOf, readCertificate, reloadCertificate } from "../../gateway/src/listen/certificates.ts";
-import { exposureOf, type AdminProtection } from "../src/admin/protection.ts";
+import type { AdminProtection } from "../src/admin/protection.ts";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const directory = suiteDirectory();
@@ -129,14 +129,24 @@ test("an expired certificate is refused with its date", () => {
   expect(() => readCertificate(filesOf("first"))).toThrow(/first\.crt: the certificate expired at 20/);
 });
 
-test("an endpoint beyond loopback counts as protected only with both TLS and authentication", () => {
-  const tls = filesOf("first");
-  expect([{}, { tls }, { tokenFile: "t" }, { tls, tokenFile: "t" }].map(exposureOf)).toEqual([
-    expect.stringContaining("no authentication"),
-    expect.stringContaining("no authentication"),
-    expect.stringContaining("no TLS"),
-    undefined,
-  ]);
+test("beyond loopback, only a token opens more than probes and metrics, and it is warned of without TLS", async () => {
+  const token = "t".repeat(24);
+  writeFileSync(path("exposed.token"), token);
+  async function statusesWith(protection: AdminProtection, headers = {}) {
+    const logger = recordingLogger();
+    const admin = await startAdmin({ host: "0.0.0.0", port: 0 }, { ...protection, logger, replica: () => "joining" });
+    onTestFinished(() => admin.close());
+    const url = `http://127.0.0.1:${new URL(admin.url).port}`;
+    const statusOf = async (page: string) => (await fetch(url + page, { headers })).status;
+    const statuses = await Promise.all(["/live", "/metrics", "/voters", "/status", "/why"].map(statusOf));
+    return { statuses, hasWarned: JSON.stringify(logger).includes("unencrypted") };
+  }
+  // A joining replica answers 503 to a client that may ask.
+  expect(await statusesWith({})).toEqual({ statuses: [200, 503, 503, 403, 403], hasWarned: false });
+  const guarded = { tokenFile: path("exposed.token") };
+  expect(await statusesWith(guarded)).toEqual({ statuses: [200, 401, 401, 401, 401], hasWarned: true });
+  const { statuses } = await statusesWith(guarded, { authorization: `Bearer ${token}` });
+  expect(statuses).toEqual([200, 503, 503, 503, 503]);
 });
 
 test("a running server warns once when its certificate is about to expire", () => {

@@ -237,6 +237,16 @@ describe("the admin endpoint", () => {
       head: { seq: 1 },
       engine: { name: "pbft", view: 0, primary: 0 },
     });
+    const { n, quorum, voters, peers } = replica.status();
+    expect(await (await fetch(`${url}/voters`)).json()).toEqual({
+      replica: 0,
+      n,
+      quorum,
+      voters,
+      head: { seq: 1 },
+      engine: { name: "pbft", primary: 0, statusRoundMs: replica.status().engine.statusRoundMs },
+      peers: peers.map((peer) => ({ replica: peer.replica, executedSeq: expect.toBeOneOf([null, 0, 1]) as unknown })),
+    });
     expect(await (await fetch(`${url}/why?verbose`)).json()).toMatchObject({
       headline: "Replica 0 is waiting for nothing: view 0 is active, slot 1 is executed.",
     });

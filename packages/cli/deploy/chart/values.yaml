@@ -56,7 +56,8 @@ archive:
 admin:
   # A Secret of the type kubernetes.io/tls, with which the admin endpoint serves HTTPS. A renewal needs no restart.
   tlsSecret: ""
-  # A Secret whose entry `token` protects every page of the admin endpoint except the probes.
+  # A Secret whose entry `token` protects every page of the admin endpoint except the probes. Without it, the endpoint
+  # serves only probes and metrics.
   tokenSecret: ""
 
 storage:

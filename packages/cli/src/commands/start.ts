@@ -229,7 +229,7 @@ export function registerStart(program: Command, runner: Runner, product: Product
     .option(
       "--listen, --admin <HOST:PORT>",
       'serve /live, /health, /ready, /metrics, /status and /why over HTTP (default: "admin" in replica.json; ' +
-        "otherwise disabled); this is not the address for other replicas",
+        "otherwise disabled); beyond loopback, the last two need --tokens; this is not the address for other replicas",
     )
     .option(
       "--tls-cert, --admin-tls-cert <FILE>",

@@ -24,10 +24,12 @@ import {
   urlOf,
   type Address,
 } from "@narses/gateway";
-import { createAdmission, exposureOf, type AdminProtection } from "./protection.ts";
-import { answer, PAGES, PROBES, type IdlePhase, type Observed } from "./routes.ts";
+import { createAdmission, knowsClients, type AdminProtection } from "./protection.ts";
+import { answer, METRICS, PAGES, PROBES, type IdlePhase, type Observed } from "./routes.ts";
 
 const STARTING_POLL_MS = 20;
+const ONLY_PROBES =
+  "beyond loopback, this endpoint serves only probes and metrics; start the replica with --tokens, or run `status` or `why`";
 const LIMITS = {
   maxHeaderSize: ADMIN_HEADER_BYTES_MAX,
   requestTimeout: ADMIN_REQUEST_MS,
@@ -54,7 +56,7 @@ export interface Admin {
  */
 export async function startAdmin(address: Address, sources: AdminSources): Promise<Admin> {
   const { logger, tls } = sources;
-  const admits = createAdmission(sources);
+  const admits = createAdmission(sources, address.host);
   const limits = { connectionsMax: ADMIN_CONNECTIONS_MAX, handshakeMs: ADMIN_REQUEST_MS };
   const listener = await listen({ ...limits, address, tls, logger, flag: "admin", admitsProbes: true });
   const http = createHttpServer(LIMITS, logger, (request, response) => serve(sources, admits(request), response));
@@ -62,8 +64,8 @@ export async function startAdmin(address: Address, sources: AdminSources): Promi
   listener.accept((socket) => http.emit("connection", socket));
   const url = urlOf(listener);
   logger.info({ url }, `admin endpoint ${url}`);
-  const exposure = isLoopback(address.host) ? undefined : exposureOf(sources);
-  if (exposure !== undefined) logger.warn({ url }, `${url} can be reached from other machines and ${exposure}`);
+  if (!isLoopback(address.host) && sources.tokenFile !== undefined && tls === undefined)
+    logger.warn({ url }, `${url} has no TLS, so its token travels unencrypted: pass --tls-cert and --tls-key`);
   return { url, close: () => listener.close().finally(() => http.close()) };
 }
 
@@ -89,7 +91,9 @@ async function serve(sources: AdminSources, isAdmitted: boolean, response: Serve
     return refuse(405, "this endpoint is read-only: it accepts only GET and HEAD");
   }
   const isProbe = PROBES.includes(path);
-  if (!isProbe && !isAdmitted) {
+  const isPublic = isProbe || (!knowsClients(sources) && METRICS.includes(path));
+  if (!isPublic && !isAdmitted) {
+    if (!knowsClients(sources)) return refuse(403, ONLY_PROBES);
     response.setHeader("www-authenticate", "Bearer");
     const how = sources.tokenFile === undefined ? "a client certificate" : 'the header "authorization: Bearer TOKEN"';
     return refuse(401, `this page needs ${how}`);

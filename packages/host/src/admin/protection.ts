@@ -6,6 +6,7 @@ import {
   bearerToken,
   CREDENTIALS_POLL_MS,
   hasTrustedCertificate,
+  isLoopback,
   parseSingleToken,
   parseTokens,
   readCertificate,
@@ -38,19 +39,16 @@ export function checkProtection({ tls, tokenFile }: AdminProtection): void {
   if (tokenFile !== undefined) readAdminTokens(tokenFile);
 }
 
-/** Returns what an endpoint beyond loopback lacks, as the end of a sentence, or undefined if it is protected. */
-export function exposureOf({ tls, tokenFile }: AdminProtection): string | undefined {
-  if ((tokenFile ?? tls?.ca) === undefined)
-    return "has no authentication: pass --tokens and --tls-cert, or allow only trusted machines to reach it";
-  return tls === undefined ? "has no TLS, so its token travels unencrypted: pass --tls-cert and --tls-key" : undefined;
-}
+/** Returns whether the endpoint can tell its clients from others. */
+export const knowsClients = ({ tls, tokenFile }: AdminProtection): boolean => (tokenFile ?? tls?.ca) !== undefined;
 
 /**
- * Returns the check for a request. The token is read again when it is needed, so it can change without a restart. While
- * its file is unusable, no token is accepted.
+ * Returns the check for a request. Without a token or an authority, only an endpoint on loopback admits anybody. The token
+ * is read again when it is needed, so it can change without a restart. While its file is unusable, no token is accepted.
  */
-export function createAdmission({ tls, tokenFile }: AdminProtection): (request: IncomingMessage) => boolean {
-  if ((tokenFile ?? tls?.ca) === undefined) return () => true;
+export function createAdmission(protection: AdminProtection, host: string): (request: IncomingMessage) => boolean {
+  if (!knowsClients(protection)) return () => isLoopback(host);
+  const { tls, tokenFile } = protection;
   let known: Tokens | undefined;
   let readMs = -Infinity;
   const currentTokens = (): Tokens | undefined => {

@@ -21,7 +21,20 @@ export type IdlePhase = keyof typeof REASONS;
 
 /** Probes cannot hold a secret, so these pages tell everybody their verdict. Only an admitted client gets the details. */
 export const PROBES: readonly string[] = ["/health", "/ready", "/live"];
-export const PAGES: readonly string[] = [...PROBES, "/status", "/why", "/metrics"];
+/** These pages describe the replica in numbers. An endpoint that has no way to admit a client shows them to everybody. */
+export const METRICS: readonly string[] = ["/metrics", "/voters"];
+export const PAGES: readonly string[] = [...PROBES, "/status", "/why", ...METRICS];
+
+/** Returns the part of a status that shows whether the cluster can spare a replica. */
+const votersIn = ({ replica, n, quorum, voters, head, engine, peers }: ReplicaStatus): object => ({
+  replica,
+  n,
+  quorum,
+  voters,
+  head: { seq: head.seq },
+  engine: { name: engine.name, primary: engine.primary, statusRoundMs: engine.statusRoundMs },
+  peers: peers.map((peer) => ({ replica: peer.replica, executedSeq: peer.executedSeq })),
+});
 
 function probe(path: string, replica: Observed | IdlePhase, isAdmitted: boolean): Page {
   const isIdle = typeof replica === "string";
@@ -37,6 +50,7 @@ export async function answer(path: string, replica: Observed | IdlePhase, isAdmi
   if (PROBES.includes(path)) return probe(path, replica, isAdmitted);
   if (typeof replica === "string") return jsonPage(503, { error: REASONS[replica], phase: replica });
   if (path === "/status") return jsonPage(200, replica.status());
+  if (path === "/voters") return jsonPage(200, votersIn(replica.status()));
   if (path === "/why") return jsonPage(200, replica.why());
   const metrics = replica.metrics();
   return textPage(200, await metrics.render(), metrics.contentType);

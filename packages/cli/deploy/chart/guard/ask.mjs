@@ -108,20 +108,25 @@ function adminToken() {
 }
 
 /**
- * Asks a pod for `/status`. An outdated pod may have another port or scheme than the chart has now.
+ * Asks a pod who votes. An outdated pod may have another port or scheme than the chart has now, and may lack the page
+ * `/voters`. Its `/status` has the same fields.
  * @param {PodObject} pod
  */
 export async function askReplica({ spec, status }) {
   const container = spec.containers.find(({ name }) => name === "replica");
   if (container === undefined) throw new RangeError('the pod has no container named "replica"');
   const { ports, readinessProbe } = container;
-  return ask({
-    host: status.podIP,
-    port: ports[0].containerPort,
-    path: "/status",
-    agent: false,
-    signal: AbortSignal.timeout(REPLICA_TIMEOUT_MS),
-    ...(readinessProbe.httpGet.scheme === "HTTPS" && pinnedCertificate()),
-    ...(existsSync(ADMIN_TOKEN) && { headers: { authorization: `Bearer ${adminToken()}` } }),
-  });
+  /** @param {string} path */
+  const askFor = (path) =>
+    ask({
+      host: status.podIP,
+      port: ports[0].containerPort,
+      path,
+      agent: false,
+      signal: AbortSignal.timeout(REPLICA_TIMEOUT_MS),
+      ...(readinessProbe.httpGet.scheme === "HTTPS" && pinnedCertificate()),
+      ...(existsSync(ADMIN_TOKEN) && { headers: { authorization: `Bearer ${adminToken()}` } }),
+    });
+  const answer = await askFor("/voters");
+  return answer.code === 404 ? askFor("/status") : answer;
 }

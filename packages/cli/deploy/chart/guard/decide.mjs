@@ -4,7 +4,7 @@
 const LAG_MS_MAX = 10_000;
 
 /**
- * @typedef {import("@narses/runtime").ReplicaStatus} Status
+ * @typedef {import("@narses/runtime").ReplicaStatus} Status The guard gets only the fields of the page `/voters`.
  *
  * @typedef {object} Pod
  * @property {string} name

@@ -34,9 +34,9 @@ async function conditionOf(pod) {
     const { code, body } = await askReplica(pod);
     if (code === 200) return { state, status: body };
     if (state === "unready" && ["joining", "retired"].includes(body.phase)) return { state: "idle" };
-    return { state, problem: `${pod.metadata.name} answers /status with ${code}` };
+    return { state, problem: `${pod.metadata.name} answers /voters with ${code}` };
   } catch (error) {
-    return { state, problem: `${pod.metadata.name} does not answer /status (${String(error)})` };
+    return { state, problem: `${pod.metadata.name} does not answer /voters (${String(error)})` };
   }
 }
 
