@@ -11,12 +11,9 @@ import type { VerifiedReceipt } from "../verify/receipt.ts";
 export interface GatewayClientOptions<Op, Result, Question, Answer, Types extends AppTypes> {
   /** The address of the gateway, such as "http://127.0.0.1:7070". */
   readonly url: string;
-  /** The id of the cluster, from a source that you trust. It is not needed together with `cluster`. */
+  /** The id of the cluster. It can take the place of `cluster` only if every gateway is on loopback. */
   readonly clusterId: string;
-  /**
-   * The newest cluster file, from a source that you trust. With only the id, a gateway can hide reconfigurations, and
-   * the keys of the first epoch can then forge results.
-   */
+  /** The newest cluster file, from a source that you trust. It decides which receipts verify. */
   readonly cluster?: ClusterConfig;
   /** The key that signs the operations. The gateway never sees its secret half. */
   readonly key: SigningKey | AsyncSigningKey;

@@ -36,7 +36,7 @@ import { acceptReceipt } from "../verify/verifier.ts";
 import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
 import { isTimeout, isTransient } from "./attempt.ts";
 import { followEvents } from "./events.ts";
-import { Gateways } from "./gateways.ts";
+import { Gateways, isOnLoopback } from "./gateways.ts";
 import { keyProofs } from "./key-proof.ts";
 import { request, requestAnywhere } from "./requests.ts";
 import { Streams } from "./streams.ts";
@@ -315,6 +315,7 @@ class HttpClient implements GatewayClient {
  * To keep that knowledge, store `client.epochs.file`, and pass it as `cluster` next time.
  *
  * @throws NarsesError NOT_CONNECTED if the gateway cannot be reached, and CONFIG_INVALID if it serves another cluster.
+ * @throws NarsesError CONFIG_INVALID if `cluster` is missing, and a gateway is not on loopback.
  * @throws NarsesError RECEIPT_INVALID if the gateway's reconfigurations contradict those in `cluster`.
  * @example
  * const client = await connectGateway({ url: "http://127.0.0.1:7070", cluster, key });
@@ -351,6 +352,12 @@ export async function connectGateway<
     throw new NarsesError("CONFIG_INVALID", message, { field: "clusterId" });
   }
   const gateways = new Gateways(options.url, options.token);
+  const remote = trusted === undefined ? gateways.urls.find((url) => !isOnLoopback(url)) : undefined;
+  if (remote !== undefined) {
+    const problem = `with only \`clusterId\`, the gateway at ${remote} could hide reconfigurations and forge results`;
+    const advice = "pass the newest cluster file as `cluster`, from a source that you trust";
+    throw new NarsesError("CONFIG_INVALID", `${problem}; ${advice}`, { field: "cluster" });
+  }
   const own = { ...options, gateways, clusterId, app: options.app as Application } satisfies Options;
   const offered = await withDeadline(TIMEOUT_MS_DEFAULT * gateways.urls.length, [], (signal) =>
     fetchEpochs(own, signal),

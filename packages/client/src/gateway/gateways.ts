@@ -2,6 +2,12 @@
 const CALL_PATIENCE_MS = 10_000;
 const CALL_PATIENCE_MS_MIN = 2_000;
 
+/** A page may name its gateway by a relative address. */
+export function isOnLoopback(url: string): boolean {
+  const page = (globalThis as { readonly location?: { readonly href: string } }).location?.href;
+  return /^(localhost|127(\.\d+){3}|\[::1\])$/.test(URL.parse(url, page)?.hostname ?? "");
+}
+
 /** The gateways of a client. It uses one until that fails, and then the next. */
 export class Gateways {
   readonly token: string | undefined;
