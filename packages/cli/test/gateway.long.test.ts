@@ -12,6 +12,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import * as z from "zod";
 import { withConnection } from "../src/connection.ts";
 import { openApiDocument } from "../../gateway/src/http/openapi.ts";
+import { hashOf, ticketOf } from "../../gateway/src/listen/tickets.ts";
 import { LogSite, type Served } from "./gateway-site.ts";
 import { until, PATIENCE_MS } from "../../../test/support/wait.ts";
 
@@ -180,6 +181,17 @@ describe("exposure", () => {
     const statusWith = async (token: string) =>
       (await ask("/submit", "1", { authorization: `Bearer ${token}` }, guarded)).status;
     expect([await statusWith("unknown"), await statusWith(reader), await statusWith(writer)]).toEqual([401, 403, 200]);
+  });
+
+  test("a stream ends with its ticket", async () => {
+    writeFileSync(site.path("readers"), `reader ${"r".repeat(24)}`, { mode: 0o600 });
+    const guarded = await site.serve("--tokens @readers --forward-only");
+    const expires = Date.now() + 5_000;
+    const opened = await fetch(`${guarded.url}/events?ticket=${ticketOf(hashOf("r".repeat(24)), expires)}`);
+    expect(opened.status).toBe(200);
+    await until(() => Date.now() > expires);
+    await submit("too late");
+    expect(await opened.text().catch(() => "")).not.toContain("too late");
   });
 
   test("a gateway with a certificate serves HTTPS, and with --forward-only it signs nothing", async () => {

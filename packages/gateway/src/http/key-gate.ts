@@ -106,7 +106,12 @@ export class KeyGate {
       isSigned ? provenKey(token, (await this.#options.connection()).epochs.clusterId) : this.#keyOfToken(asked, token);
     const mayShow = this.#mayShow(asked, keyOf);
     await mayShow(Infinity);
-    return mayShow;
+    if (ticketIn(raw) === undefined) return mayShow;
+    // A ticket from a proxy's log must not open a stream that lasts for ever.
+    return async (seq) => {
+      this.#guard.checkReader(asked);
+      await mayShow(seq);
+    };
   }
 
   get #isByParty(): boolean {

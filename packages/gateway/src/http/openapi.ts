@@ -217,7 +217,7 @@ export function openApiDocument({ signs, hasMirror = false, app, further }: Docu
     openapi: "3.1.0",
     info: further?.info ?? { title: "Narses gateway", version: "1" },
     servers: [{ url: "." }],
-    security: [{}, { token: [] }], // Only --tokens, or a cluster that admits by party, asks for one.
+    security: [{}, { token: [] }], // Only --tokens, or a cluster that is not open, asks for one.
     paths: { ...further?.paths, ...(signs && SIGNING), ...(signs && hasMirror && LIVE), ...COMMON },
     components: {
       schemas: { ...fixed, ...own },

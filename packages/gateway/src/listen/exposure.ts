@@ -18,7 +18,7 @@ export function checkExposure(options: Protection): void {
   if (isLoopback(host) && !behindProxy) return;
   const exposed = `${isLoopback(host) ? "a gateway behind a proxy" : `the address ${host}`} can be reached from other machines`;
   if (tokens === undefined) {
-    const advice = 'pass --tokens FILE, with a line "reader TOKEN" or "writer TOKEN" for each user';
+    const advice = 'pass --tokens FILE, with a line "reader TOKEN" or "writer TOKEN user=NAME" for each user';
     throw new CommandError("TOKENS_NEEDED", EXIT.usage, `${exposed}; ${advice}`, { field: "tokens" });
   }
   if ((tls ?? tlsFiles) !== undefined || behindProxy) return;
