@@ -172,7 +172,7 @@ describe("an asynchronous signer", () => {
     await using client = await connect({ ...(await found("listed", { clients: "listed", ...settings })), key });
     const submit = () => client.submit(1, { idempotencyKey: "one" });
     await expect(submit()).rejects.toMatchObject({
-      code: "CONFIG_INVALID",
+      code: "RULES_OLD",
       data: { field: "parameters.idempotencyMs" },
     });
     const { plan } = await planChange(client, { parameters: { idempotencyMs: 600_000 } });

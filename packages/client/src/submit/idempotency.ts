@@ -6,6 +6,7 @@ import {
   KEY_REPEATED,
   NarsesError,
   parseFirstUse,
+  rulesOld,
   withoutDate,
   type FirstUse,
   type Operation,
@@ -59,12 +60,8 @@ export function encodeApply(epochs: Epochs, value: unknown, key: string | undefi
   if (key === undefined) return operation;
   if (typeof key !== "string" || key.length === 0 || key.length > IDEMPOTENCY_KEY_LENGTH_MAX)
     throw new RangeError(`idempotencyKey must be a text of 1 to ${IDEMPOTENCY_KEY_LENGTH_MAX} characters`);
-  if ((epochs.current.cluster.parameters.idempotencyMs ?? 0) === 0) {
-    const message =
-      "this cluster remembers no idempotency keys, so nothing was sent; " +
-      "switch them on with `cluster plan upgrade.json --upgrade`, or set the parameter idempotencyMs";
-    throw new NarsesError("CONFIG_INVALID", message, { field: "parameters.idempotencyMs" });
-  }
+  if ((epochs.current.cluster.parameters.idempotencyMs ?? 0) === 0)
+    throw rulesOld("an idempotency key", { field: "parameters.idempotencyMs" });
   return { ...operation, idempotency: Uint8Array.of(...hashOf([key, index]), ...hashOf(withSortedFields(value))) };
 }
 
