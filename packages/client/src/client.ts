@@ -19,10 +19,9 @@ import { Access } from "./connection/access.ts";
 import { streamBlocks, type BlocksOptions } from "./blocks/block-stream.ts";
 import type { DecodedBlock } from "./blocks/decode-block.ts";
 import { FOLLOW_CALL, MARK_CALL } from "./blocks/follow-call.ts";
-import { approvedRules } from "./epochs/approved-rules.ts";
 import type { AppClient } from "./app-client.ts";
 import { fastAnswer, type Answered, type OrderedAnswer, type QueryOptions } from "./reads/answer.ts";
-import { encodeOperation, splitIntoUnits } from "./submit/bundle-size.ts";
+import { encodeOperation } from "./submit/bundle-size.ts";
 import { Calls, type CallOptions } from "./connection/calls.ts";
 import type { Epochs } from "./epochs/epochs.ts";
 import { Follower, liveMembership } from "./epochs/live.ts";
@@ -31,10 +30,9 @@ import type { Membership } from "./cluster/membership.ts";
 import { Opening, type OpeningOptions } from "./sessions/opening.ts";
 import type { ResolvedOptions } from "./options.ts";
 import type { Submitted } from "./submit/unit.ts";
-import { encodeApply, FirstResults, requireLastingKey } from "./submit/idempotency.ts";
+import { FirstResults } from "./submit/idempotency.ts";
+import { Submissions } from "./submit/submissions.ts";
 import { checkHistory, checkPosition, historyOf } from "./events/position.ts";
-import { bundleBytesFor } from "./support/signing.ts";
-import { misfit } from "./submit/unsendable.ts";
 import { RejectionCounter } from "./connection/rejections.ts";
 import { chooseSession, parseSessionAnswer, randomPart } from "./sessions/session-choice.ts";
 import { ATTEST_CALL, fetchReceipt, type ReceiptPlace } from "./reads/fetch-receipt.ts";
@@ -53,18 +51,13 @@ import type { SubmitOptions } from "./submit/submit-options.ts";
 import type { ClientStatus } from "./client-api.ts";
 import type { ClusterChange } from "@narses/membership";
 
-const FINAL_CODES: ReadonlySet<string> = new Set(["APP_REJECTED", "NOT_EXECUTED", "IN_DOUBT", "IDEMPOTENCY_CONFLICT"]);
-
-/** Returns true if the error means that the operation cannot execute later. */
-const isFinal = (reason: unknown): boolean => reason instanceof NarsesError && FINAL_CODES.has(reason.code);
-
 export class ConnectedClient implements AppClient {
   readonly id: ClientId;
   readonly publicKey: Uint8Array;
   readonly epochs: Epochs;
   readonly #follower: Follower;
   readonly #reads: Reads;
-  readonly #firstResults: FirstResults;
+  readonly #submissions: Submissions;
   /** The membership of the latest known epoch. */
   readonly #membership: Membership;
   readonly #options: ResolvedOptions;
@@ -85,7 +78,13 @@ export class ConnectedClient implements AppClient {
     this.publicKey = options.key.publicKey;
     this.#membership = membership;
     this.#options = options;
-    this.#firstResults = new FirstResults(epochs, this.publicKey, (place) => this.receipt(place));
+    this.#submissions = new Submissions({
+      epochs,
+      options,
+      firstResults: new FirstResults(epochs, this.publicKey, (place) => this.receipt(place)),
+      session: () => this.#openSession(),
+      onWritten: (seq) => this.#reads.onWritten(seq),
+    });
     this.#links = new Links(options.transport, membership);
     this.#access = new Access({
       membership,
@@ -143,7 +142,7 @@ export class ConnectedClient implements AppClient {
 
   /** Submits an operation that `submit` cannot express. */
   static submitEncoded(client: AppClient, operation: Operation, options: SubmitOptions): Promise<Submitted> {
-    if (#options in client) return client.#submitOne(operation, options);
+    if (#options in client) return client.#submissions.submitEncoded(operation, options);
     throw new TypeError("the client must be one that `connect` has returned");
   }
 
@@ -184,51 +183,26 @@ export class ConnectedClient implements AppClient {
     }
   }
 
-  async submit(operation: unknown, options: SubmitOptions = {}): Promise<Submitted> {
-    requireLastingKey(this.#options, options);
-    const wrong = this.#checkSchema("apply", operation);
-    if (wrong !== undefined) throw await wrong;
-    const submitted = await this.#submitOne(encodeApply(this.epochs, operation, options.idempotencyKey), options);
-    this.#reads.onWritten(submitted.seq);
-    return submitted;
+  submit(operation: unknown, options: SubmitOptions = {}): Promise<Submitted> {
+    return this.#submissions.submit(operation, options);
   }
 
   query(question: unknown, options?: QueryOptions & { readonly consistency?: "ordered" }): Promise<OrderedAnswer>;
   query(question: unknown, options: QueryOptions): Promise<Answered>;
   async query(question: unknown, options: QueryOptions = {}): Promise<Answered> {
-    const wrong = this.#checkSchema("query", question);
+    const wrong = this.#submissions.checkSchema("query", question);
     if (wrong !== undefined) throw await wrong;
     const agreed = options.consistency === "fast" ? await this.#reads.fast(question, options.signal) : undefined;
     if (agreed !== undefined && typeof agreed !== "string") return fastAnswer(agreed);
-    const submitted = await this.#submitOne(encodeOperation("query", question), options);
+    const submitted = await this.#submissions.submitEncoded(encodeOperation("query", question), options);
     return { ...submitted, consistency: "ordered", ...(agreed !== undefined && { fallback: agreed }) };
   }
 
-  async submitMany(
+  submitMany(
     operations: readonly unknown[],
     options: SubmitOptions = {},
   ): Promise<readonly PromiseSettledResult<Submitted>[]> {
-    requireLastingKey(this.#options, options);
-    for (const operation of operations) {
-      const wrong = this.#checkSchema("apply", operation);
-      if (wrong !== undefined) throw await wrong;
-    }
-    const encoded = operations.map((operation, index) =>
-      encodeApply(this.epochs, operation, options.idempotencyKey, index),
-    );
-    const { parameters } = this.#membership.cluster;
-    const operationsMax = Math.min(parameters.bundleOperationsMax, this.#options.limits.outstanding);
-    const units = splitIntoUnits(encoded, {
-      operationsMax,
-      bundleBytesMax: bundleBytesFor(this.#options.key, parameters),
-    });
-    const answers: PromiseSettledResult<Submitted>[] = [];
-    for (const unit of units) {
-      const open = answers.find((answer) => answer.status === "rejected" && !isFinal(answer.reason));
-      answers.push(...(open === undefined ? await this.#send(unit, options) : unit.map(() => open)));
-    }
-    for (const answer of answers) if (answer.status === "fulfilled") this.#reads.onWritten(answer.value.seq);
-    return answers;
+    return this.#submissions.submitMany(operations, options);
   }
 
   async forward(bundle: Uint8Array, options: SubmitOptions = {}): Promise<readonly PromiseSettledResult<Submitted>[]> {
@@ -283,7 +257,7 @@ export class ConnectedClient implements AppClient {
   }
 
   async change(change: ClusterChange, options: SubmitOptions = {}): Promise<Submitted> {
-    return this.#submitOne(encodeOperation("change", change), options);
+    return this.#submissions.submitEncoded(encodeOperation("change", change), options);
   }
 
   status(): ClientStatus {
@@ -338,37 +312,6 @@ export class ConnectedClient implements AppClient {
 
   readRange(range: KeyRange, options: ReadOptions = {}): Promise<StaleRange> {
     return this.#reads.readRange(range, options);
-  }
-
-  /**
-   * Checks an operation or a question against the schema of the approved rules, and returns a promise of the error if
-   * it does not fit. A value that fits causes no wait, so calls are sent in the order in which they were made.
-   */
-  #checkSchema(kind: "apply" | "query", value: unknown): Promise<unknown> | undefined {
-    const { app, timers } = this.#options;
-    return misfit(kind, approvedRules(app, this.epochs), value, timers);
-  }
-
-  #send(unit: readonly Operation[], options: SubmitOptions): Promise<readonly PromiseSettledResult<Submitted>[]> {
-    const { timers, timeouts } = this.#options;
-    const sent = this.#openSession().enqueue(unit, options);
-    if (options.idempotencyKey === undefined) return sent;
-    const deadlineMs = timers.now() + (options.timeoutMs ?? timeouts.operationMs);
-    return sent.then((outcomes) =>
-      this.#firstResults.replace(outcomes, unit, { timers, deadlineMs, signal: options.signal }),
-    );
-  }
-
-  async #submitOne(operation: Operation, options: SubmitOptions): Promise<Submitted> {
-    const { parameters } = this.#membership.cluster;
-    const [unit] = splitIntoUnits([operation], {
-      operationsMax: 1,
-      bundleBytesMax: bundleBytesFor(this.#options.key, parameters),
-    });
-    const [answer] = await this.#send(unit ?? [], options);
-    if (answer === undefined) throw new InvariantViolation("one operation makes one unit");
-    if (answer.status === "rejected") throw answer.reason;
-    return answer.value;
   }
 
   #openSession(): Session {
