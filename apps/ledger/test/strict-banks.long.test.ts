@@ -149,7 +149,8 @@ describe.runIf(hasPrograms("hledger"))("after three days of SEPA files, a new ke
     for (const balance of ["2.00", "3.00"]) {
       await as("a", "issue a:empty 1.00 EUR");
       const url = await site.serve("--dir", site.path("b"), "--state", site.path(`gateway-${balance}`));
-      const answer = await (await fetch(`${url}/api/v1/accounts/a:empty`)).json();
+      const headers = { authorization: `Bearer ${textOf(`gateway-${balance}/gateway.token`).trim()}` };
+      const answer = await (await fetch(`${url}/api/v1/accounts/a:empty`, { headers })).json();
       expect(answer).toMatchObject({ result: { holdings: [{ balance }] } });
     }
   });
