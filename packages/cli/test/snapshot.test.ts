@@ -163,16 +163,20 @@ describe("a snapshot", () => {
     });
   });
 
-  it("can be saved from a stopped replica, and verifies", async () => {
+  it("can be saved from a stopped replica, which fails if blocks follow its checkpoint", async () => {
     const last = replicas[3] as RunningReplica;
     // A replica that stops before its checkpoint is stable has no certificate for its stored state.
     await until(() => last.status().durableSeq === last.status().engine.stableSeq, LONG_WAIT);
+    await until(() => replicas.every((other) => (other?.status().head.seq ?? 0) <= last.status().head.seq), LONG_WAIT);
     await stop(3);
+    const head = last.status().head.seq;
     const own = join(root, "stopped.snapshot");
     const { exit, out, err } = await run("snapshot", "save", own, "--home", made.homes[3] as string, "--json");
-    expect([exit, withoutWaitingNote(err)]).toEqual([0, ""]);
     const { seq, stateRoot } = await verifySnapshot(own, await loadCluster(made.clusterPath));
-    expect(JSON.parse(out)).toMatchObject({ seq, stateRoot });
+    const lacking = head - seq;
+    const saved = { seq, stateRoot, lacking };
+    if (lacking === 0) expect([exit, JSON.parse(out)]).toMatchObject([0, saved]);
+    else expect([exit, JSON.parse(err)]).toMatchObject([5, { error: { data: saved } }]);
     await start(3);
   });
 });

@@ -99,7 +99,9 @@ test("a cluster whose page is full adopts the rule, and then proves, transfers, 
   expect(new Set(site.replicas.map((replica) => replica.status().head.stateRoot)).size).toBe(1);
 
   await site.ok("verify chain --dir @old --app @app.mjs");
-  await site.ok("snapshot save @saved --dir @old");
+  const { seq } = await site.ok("snapshot save @saved --dir @old");
+  await site.stable(Number(seq));
+  await until(() => site.replicas[3]?.status().durableSeq === seq);
   await site.stop();
   await site.ok("snapshot save @offline --home @old/replica-3");
   const successor = `--cluster @first.json --replicas 1 --reason fire --port ${await site.port()}`;

@@ -77,12 +77,12 @@ test("the options that made a cluster without a budget still match it", async ()
   await expect(createCluster(old, { parameters: { workMax: 50_000 } })).rejects.toThrow(/workMax is 0/);
 });
 
-test("the test bench reports the work, and refuses only past a budget that it was given", async () => {
-  const counting = await createTestBench(app);
+test("the test bench reports the work, and refuses what a new cluster refuses", async () => {
+  const counting = await createTestBench(app, { workMax: 0 });
   counting.apply(1_000_000);
   expect(counting.work).toBe(1_000_048);
-  const bounded = await createTestBench(app, { workMax: 250_000 });
-  expect(() => bounded.apply(1_000_000)).toThrow(/workMax/);
+  const usual = await createTestBench(app);
+  expect(() => usual.apply(1_000_000)).toThrow(/workMax/);
 });
 
 test("a schema is not asked to describe 100,000 invalid entries", async () => {
