@@ -170,7 +170,8 @@ describe("connect", () => {
       ["./cluster.json", "object"],
       [{}, "cluster"],
       [{ cluster: "./cluster.json" }, "cluster"],
-      [{ cluster: cluster.config }, "key"],
+      [{ cluster: cluster.config, key: "admin.key" }, "`key`"],
+      [{ cluster: cluster.config }, "`transport`"],
     ] as const) {
       expect(await rejectionOf(connect(options as unknown as ConnectOptions))).toMatchObject({
         name: "TypeError",
