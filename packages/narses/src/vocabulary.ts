@@ -58,6 +58,7 @@ export {
   type Origin,
   type Outcome,
   type Parameters,
+  type Pbft,
   type QueryContext,
   type QuestionContext,
   type Quorums,

@@ -77,6 +77,7 @@ export interface ReadAt {
   readonly until?: Moment;
 }
 
+/** The messages and log records of PBFT, as the type argument of a codec. */
 export interface Pbft extends Protocol {
   readonly message: PeerMessage;
   readonly record: LogRecord;
