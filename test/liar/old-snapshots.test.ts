@@ -73,7 +73,7 @@ test("old states neither fill the directory of --keep nor push out a complete sn
 test("a liar that answers alone, and denies the later blocks, pushes out no complete snapshot", async () => {
   await Promise.all(site.replicas.splice(-3).map((replica) => replica.stop()));
   isLying = () => true;
-  const saved = await saveIncomplete();
+  const saved = await saveIncomplete("--timeout 5");
   expect(saved["lacking"]).toBe(0);
   expect(readdirSync(site.path("series")).sort()).toEqual([...complete, nameOf(saved)]);
 });

@@ -22,7 +22,7 @@ const serviceIn = (out: string, name: string): string =>
 
 beforeAll(async () => {
   process.chdir(site.root);
-  await site.ok("init seven --name bank --host r0:7100,r1:7101,r2:7100,r3,r4,r5,r6");
+  await site.ok("init seven --name bank --clients open --host r0:7100,r1:7101,r2:7100,r3,r4,r5,r6");
   await site.ok("init listed --name bank --clients listed");
   const parties = { two: [0, 1], clash: [0, 2], keyless: [3] };
   for (const [party, ids] of Object.entries(parties))
@@ -136,8 +136,8 @@ test.each([
 test("--keep removes only this cluster's oldest snapshots, also while new ones lack blocks", async () => {
   await site.createCluster();
   await site.submit("old", 1);
-  const save = async (flags = "") => {
-    expect((await site.run(`snapshot save series --dir old --keep 2 ${flags}`)).exit).toBe(0);
+  const save = async (flags = "", exit = 0) => {
+    expect((await site.run(`snapshot save series --dir old --keep 2 ${flags}`)).exit).toBe(exit);
     return readdirSync("series").sort();
   };
   const [oldest = ""] = await save();
@@ -151,5 +151,5 @@ test("--keep removes only this cluster's oldest snapshots, also while new ones l
   expect(kept).toEqual([foreign[0], expect.not.stringContaining(oldest), expect.any(String), foreign[1]]);
   await site.submit("old", 1);
   await Promise.all(site.replicas.splice(2).map((replica) => replica.stop()));
-  expect(await save("--timeout 2")).toHaveLength(kept.length);
+  expect(await save("--timeout 2", 5)).toHaveLength(kept.length);
 });

@@ -37,11 +37,22 @@ function openSite() {
   return { site, build, restart, add, change };
 }
 
+test("`init` builds a module, names its hash, and never replaces a rules file", async () => {
+  const { site, build } = openSite();
+  // These variables name the directory in which the user has run the command.
+  vi.stubEnv("npm_package_json", "package.json").stubEnv("INIT_CWD", site.root);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const hash = await build(shop(1), "--out @own");
+  await site.expectOutput("init @c --app app.ts", 0, /start --home \S+ --app rules &/);
+  expect(await loadCluster(site.path("c/cluster.json"))).toMatchObject({ appVersion: 1, appHash: hash });
+  await build(shop(1).replace("+ amount", "- amount"), "--out @other");
+  await site.expectOutput("init @d --app app.ts", 3, /v1\.cjs differs/);
+});
+
 test("a cluster runs only the approved file of each version, and its chain replays across the switch", async () => {
   const { site, build, restart, add } = openSite();
   const first = await build(shop(1));
   await build(shop(1).replace("+ amount", "- amount"), "--out @other");
-  await site.expectOutput("init @c --app @app.mjs", 3, /only a rules file can be approved/);
   await site.ok(`init @c --app @rules --port ${await site.port()} ${SMALL}`);
   expect(await loadCluster(site.path("c/cluster.json"))).toMatchObject({ appVersion: 1, appHash: first });
   await expect(restart(await loadRules(site.path("other")))).rejects.toThrow(`the parties approved ${first}`);

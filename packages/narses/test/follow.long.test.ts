@@ -154,11 +154,17 @@ test("a mirror with onBlock alone fails rather than skip pruned blocks, and keep
   await site.submit("old", 45, 0);
   await prunedPast(first.seq + 1);
 
-  const onBlock = vi.fn();
-  await expect(openMirror({ onBlock })).rejects.toMatchObject({ code: "BLOCKS_PRUNED", data: { seq: 1 } });
+  const seen: number[] = [];
+  const onBlock = ({ seq }: DecodedBlock) => void seen.push(seq);
+  const error = await openMirror({ onBlock }).catch((reason: unknown) => reason);
+  // The replica may still have a block in memory that it has sent before.
+  expect(error).toMatchObject({ code: "BLOCKS_PRUNED", data: { seq: seen.length + 1 } });
+  expect(seen).toEqual(slots(1, seen.length));
+
+  seen.length = 0;
   for (let start = 0; start < 2; start++)
     await expect(openMirror({ dir, onBlock })).rejects.toMatchObject({ code: "BLOCKS_PRUNED" });
-  expect(onBlock).not.toHaveBeenCalled();
+  expect(seen).toEqual(slots(first.seq + 1, first.seq + seen.length));
 });
 
 test.each(["pbft", "raft"] as const)("mirrors of a %s cluster follow a reconfiguration", async (engine) => {

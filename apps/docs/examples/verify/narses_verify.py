@@ -729,7 +729,7 @@ def ended_epoch(signing: Epoch, header: Header, keys_to_forge: int) -> Facts:
 def refuse_retired_keys(cluster: Cluster, facts: Facts) -> Facts:
     if ended := facts.get("endedEpoch"):
         is_enough = ended["keysToForge"] >= cluster.epochs[-1].weak_quorum
-        check("E7", is_enough, f"fewer keys of the ended epoch {ended['epoch']} can forge this than a receipt needs now")
+        check("E7", is_enough, f"fewer keys of epoch {ended['epoch']} can forge this than a receipt needs now")
     return facts
 
 

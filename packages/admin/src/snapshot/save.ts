@@ -1,4 +1,5 @@
 /** Saves a snapshot from a running cluster or a stopped replica. */
+import { setTimeout as delay } from "node:timers/promises";
 import {
   acceptSnapshotHead,
   Epochs,
@@ -24,9 +25,10 @@ import {
 } from "@narses/host";
 import { treeOf, writeSynced } from "@narses/storage";
 import { PageOrder } from "@narses/storage/portable";
-import { replicaToAsk, untilConnected } from "../cluster/choice.ts";
+import { replicaToAsk } from "../cluster/choice.ts";
 import { taskOf, type AdminOptions, type Task } from "../options.ts";
 
+const POLL_MS = 50;
 /** The error codes after which another replica is tried. */
 const RETRY_CODES: ReadonlySet<string> = new Set([
   "CALL_FAILED",
@@ -124,10 +126,21 @@ function finish({ file }: Job, info: SnapshotInfo, cluster: ClusterConfig, endin
   throw new AdminError("UNAVAILABLE", "unreachable", message, { file, ...saved });
 }
 
+/** Returns whether a quorum has connected in time. A slow connection must not make the snapshot count as incomplete. */
+async function untilQuorum(client: AppClient, { signal, timeoutMs }: Job): Promise<boolean> {
+  const untilMs = Date.now() + timeoutMs;
+  while (client.status().connected.length < client.epochs.current.quorums.strong) {
+    if (Date.now() >= untilMs) return false;
+    await delay(POLL_MS);
+    signal.throwIfAborted();
+  }
+  return true;
+}
+
 async function saveFromCluster(client: AppClient, job: Job): Promise<SavedSnapshot> {
   const { file, signal, timeoutMs, submitter = client } = job;
   const { epochs } = client;
-  await untilConnected(client, epochs.current.quorums.strong);
+  const hasQuorum = await untilQuorum(client, job);
   const checkpoint = await requestCheckpoint({
     ...job,
     membership: epochs.current,
@@ -136,8 +149,7 @@ async function saveFromCluster(client: AppClient, job: Job): Promise<SavedSnapsh
     change: (change) => submitter.change(change, { signal }),
   });
   const cause = `no newer checkpoint could be made: ${checkpoint.problem ?? "it did not become stable in time"}`;
-  const { strong, weak } = epochs.current.quorums;
-  const isHeadSure = client.status().connected.length >= strong && checkpoint.reporters >= weak;
+  const isHeadSure = hasQuorum && checkpoint.reporters >= epochs.current.quorums.weak;
   const untilMs = Date.now() + timeoutMs;
   const failed: number[] = [];
   let refusal: NarsesError | undefined;
