@@ -5,7 +5,7 @@ import { receipt, receiptDocument } from "./build-receipt.ts";
 import { totalProof } from "./build-state.ts";
 import { cat, H, hex } from "./bytes.ts";
 import { accepted, refused } from "./expectations.ts";
-import { blockAt, BLOCKS, EPOCH_0, EPOCH_1, EPOCH_2, FOUNDERS, GROWN } from "./history.ts";
+import { blockAt, BLOCKS, CLOSED, EPOCH_0, EPOCH_1, EPOCH_2, FOUNDERS, GROWN } from "./history.ts";
 import { timeOf, type HeaderFields } from "./parts.ts";
 import type { Signers } from "./signers.ts";
 
@@ -28,6 +28,7 @@ export function epochVectors(): readonly Vector[] {
     blocks: BLOCKS.slice(0, count).map(({ bytes }) => bytes),
   });
   const parent = blockAt(1).header.hash;
+  const signedAgain = receipt(EPOCH_1, { header: { seq: 2 } });
   const early = receipt(FOUNDERS, { header: { seq: 2 } }).bytes;
   return [
     right("receipt-of-latest-epoch", EPOCH_2, { seq: 7, parent: blockAt(6).header.hash }),
@@ -38,6 +39,16 @@ export function epochVectors(): readonly Vector[] {
       receiptOf(EPOCH_1, blockAt(6).header),
       receipt(EPOCH_1, { header: blockAt(6).header }).facts,
     ),
+    accepted(
+      "receipt-from-before-the-clients-were-listed",
+      { form: "receipt", cluster: CLOSED, bytes: signedAgain.bytes },
+      signedAgain.facts,
+    ),
+    refused("U7-after-the-clients-were-listed", {
+      form: "receipt",
+      cluster: CLOSED,
+      bytes: receipt(EPOCH_1, { header: { seq: 5 } }).bytes,
+    }),
     accepted("chain-through-three-epochs", chain(8), chainFacts(BLOCKS)),
     accepted("chain-ending-in-ended-epoch", chain(5), { ...chainFacts(BLOCKS.slice(0, 5)), endedEpoch: ended }),
     refused("E1-after-the-end", receiptOf(EPOCH_0, { seq: 5, time: timeOf(2) })),

@@ -2,7 +2,15 @@
 import { canonicalJson } from "@narses/wire";
 import { block, genesis, type Block } from "./build-block.ts";
 import { link, recordPath } from "./build-state.ts";
-import { clusterOf, configurationOf, replicasOf, successorOf, withLinks, type Signers } from "./signers.ts";
+import {
+  clusterOf,
+  configurationOf,
+  publicKeyOf,
+  replicasOf,
+  successorOf,
+  withLinks,
+  type Signers,
+} from "./signers.ts";
 
 export const FOUNDERS: Signers = clusterOf("history", 1, 0);
 const middle = successorOf(FOUNDERS);
@@ -36,3 +44,10 @@ const growth = recordPath(FOUNDERS, 3, { config: canonicalJson(four) });
 const lastOfFounder = block(FOUNDERS, 3, blockAt(2).header.hash, { header: { stateRoot: growth.root } });
 export const GROWN: string = withLinks(FOUNDERS, link(FOUNDERS, growth, { header: lastOfFounder.header }));
 export const BLOCKS_BEFORE_GROWTH: readonly Block[] = [...blocks.slice(0, 3), lastOfFounder];
+
+/** A third history, whose second epoch admits only a key that is not the client's. */
+const closing = recordPath(FOUNDERS, 3, {
+  config: canonicalJson(configurationOf({ ...middle.fields, clients: "listed", clientKeys: [publicKeyOf("bob")] })),
+});
+const lastWhileOpen = block(FOUNDERS, 3, blockAt(2).header.hash, { header: { stateRoot: closing.root } });
+export const CLOSED: string = withLinks(FOUNDERS, link(FOUNDERS, closing, { header: lastWhileOpen.header }));

@@ -705,13 +705,18 @@ def read_attested_header(reader: Reader, cluster: Cluster, tag: int) -> Attested
     return AttestedHeader(epoch, header, signers)
 
 
+def ordering_epoch(cluster: Cluster, signing: Epoch, header: Header) -> Epoch:
+    ordering = signing
+    while ordering.start and header.seq <= ordering.start.seq:
+        ordering = cluster.epochs[ordering.number - cluster.epochs[0].number - 1]
+    return ordering
+
+
 def check_epoch_bounds(cluster: Cluster, signing: Epoch, header: Header) -> None:
     """Make the checks E1 and E3 to E6. The caller makes E2, which depends on the form."""
     if signing.end:
         check("E1", header.seq <= signing.end.seq, "the block comes after the end of the epoch that signed it")
-    ordering = signing
-    while ordering.start and header.seq <= ordering.start.seq:
-        ordering = cluster.epochs[ordering.number - cluster.epochs[0].number - 1]
+    ordering = ordering_epoch(cluster, signing, header)
     if start := ordering.start:
         check("E3", header.time >= start.time, "the block's time is before the start of its epoch")
         check("E4", header.seq != start.seq + 1 or header.parent == start.hash, "the epoch starts after another block")
@@ -954,7 +959,8 @@ def read_receipt(cluster: Cluster, data: bytes) -> Receipt:
     result_list = read_result_list(reader)
     index = reader.u16()
     check("R2", index < len(result_list.results), "the operation index has no result")
-    bundle = verify_bundle(cluster, attested.epoch, reader.rest(), bytes_max=32 * MIB, operations_max=65_535)
+    ordering = ordering_epoch(cluster, attested.epoch, attested.header)
+    bundle = verify_bundle(cluster, ordering, reader.rest(), bytes_max=32 * MIB, operations_max=65_535)
     check("R3", len(result_list.results) == len(bundle.payloads), "the counts of operations and results differ")
     root = root_of_path(bundle.digest + result_list.digest, leaf_index, leaf_count, path)
     check("R4", root == attested.header.result_root, "the bundle and its results are not in the attested block")

@@ -22,6 +22,13 @@ export interface SignedBlock extends Partial<Pick<BlockHeader, "timestampMs" | "
  */
 export type SignatureKind = "vote" | "checkpoint" | "outcome";
 
+/** Returns the epoch that has ordered a slot. Replicas also sign the blocks of earlier epochs. */
+export function orderingEpoch(signers: Membership, seq: number): Membership {
+  let epoch = signers;
+  while (epoch.previous !== undefined && seq <= epoch.start.seq) epoch = epoch.previous;
+  return epoch;
+}
+
 /** Returns why the keys of `signers` cannot prove this block, or undefined if they can. */
 export function epochViolation(signers: Membership, kind: SignatureKind, block: SignedBlock): string | undefined {
   const { cluster, start, end } = signers;
@@ -29,8 +36,7 @@ export function epochViolation(signers: Membership, kind: SignatureKind, block: 
   if (end !== undefined && block.seq > end.seq) return `${statement}, which ended with slot ${end.seq}`;
   const firstSlot = { vote: start.seq + 1, checkpoint: start.seq, outcome: 0 }[kind];
   if (start.root !== undefined && block.seq < firstSlot) return `${statement}, which began after slot ${start.seq}`;
-  let orderedBy = signers;
-  while (orderedBy.previous !== undefined && block.seq <= orderedBy.start.seq) orderedBy = orderedBy.previous;
+  const orderedBy = orderingEpoch(signers, block.seq);
   return conflictWithStart(block, orderedBy) ?? conflictWithEnd(block, orderedBy);
 }
 

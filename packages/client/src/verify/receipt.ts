@@ -16,7 +16,7 @@ import {
 } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
 import { blockHash, decodePayload, decodeResult, resultLeaf, type OperationResult } from "@narses/wire";
-import { fromEpoch, refuseRetiredKeys, type FromEpoch } from "../epochs/bounds.ts";
+import { fromEpoch, orderingEpoch, refuseRetiredKeys, type FromEpoch } from "../epochs/bounds.ts";
 import { membershipOf, type Epochs } from "../epochs/epochs.ts";
 import { checkClientSignature, describe, invalid } from "./invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
@@ -80,7 +80,7 @@ function checkProof(bytes: Uint8Array, membership: Membership): Proven {
   const bundleDecoded = membership.codec.decodeExecutedBundle(receipt.bundle);
   assert(bundleDecoded.ok, "a decoded receipt holds a decoded bundle");
   const bundle = bundleDecoded.value;
-  checkClientSignature(SUBJECT, membership, bundle);
+  checkClientSignature(SUBJECT, orderingEpoch(membership, header.seq), bundle);
 
   const leaf = resultLeaf(hasher, bundle.digest, results);
   if (!merkleVerify(leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))) {
