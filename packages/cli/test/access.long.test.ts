@@ -94,7 +94,9 @@ test("a joining replica gets the state only after the preflight check, and a res
   await until(() => site.replicas.every((replica) => replica.status().voters.length === 5));
   await site.submit("old", 1);
 
-  await site.ok("snapshot save @state.snapshot --dir @new-4");
+  // A replica's key cannot ask for the checkpoint that would cover the last block.
+  await site.expectOutput("snapshot save @partial.snapshot --dir @new-4", 5, /lacks blocks.*--key/s);
+  await site.ok("snapshot save @state.snapshot --dir @new-4 --key @old/admin.key");
   await site.stop();
   await site.ok(
     `snapshot restore @state.snapshot --dir @old --new-cluster @again --reason test --port ${await site.port()}`,

@@ -72,11 +72,11 @@ export async function planChange(
   const { goal: whole, kept } = withUpgrade(historyOf(epochs), goal);
   const last = nextConfig(cluster, whole);
   parseCluster(JSON.parse(configTextOf(last)), "the next configuration");
-  requireAccessChoice(cluster, last, goal);
   const route = routeTo(cluster, last, checkQuorum(reports, cluster, cluster, without).missing);
   const plan = stepsAlong(epochs, route, lifetimeMs);
   const steps = openSteps(plan, epochs);
   refuseInvalidSteps(epochs, steps);
+  requireAccessChoice(cluster, last, goal);
   for (const step of steps) refuseOldPrograms(counted, step);
   if ((whole.app ?? whole.appVersion) !== undefined) {
     const { appVersion = 1 } = last;
