@@ -8,10 +8,10 @@ import {
   connect,
   createCluster,
   loadKeyFile,
+  loadRules,
   signingKeyFromSeed,
   silentLogger,
   startReplica,
-  type Application,
 } from "narses";
 import { expect, onTestFinished, test } from "vitest";
 import { Forger, TRUE } from "../liar/forgeries.ts";
@@ -93,17 +93,12 @@ test.runIf(hasPrograms("pg_config", "sqlite3")).each([
   const { open, writes, rounds } = size;
   const port = await freePorts(6);
   const genesis = (acme: string) => ({ acme, birch: "00".repeat(32) });
-  const { homes, clusterPath, adminKeyPath } = await createCluster(temporaryDirectory(), { port, genesis });
-  const { app } = (await import(`${EXAMPLE}app.ts`)) as { app: Application };
+  const rules = join(temporaryDirectory(), "rules");
+  await run(process.execPath, [NARSES, "build", `${EXAMPLE}app.ts`, "--out", rules]);
+  const app = await loadRules(rules);
+  const { homes, clusterPath, adminKeyPath } = await createCluster(temporaryDirectory(), { port, genesis, app });
   const startCorrect = (id: number) =>
-    new Child(process.execPath, [
-      NARSES,
-      "start",
-      "--home",
-      homes[id] ?? "",
-      "--app",
-      `${EXAMPLE}app.ts`,
-    ]).logOnFailure();
+    new Child(process.execPath, [NARSES, "start", "--home", homes[id] ?? "", "--app", rules]).logOnFailure();
   const correct = [0, 1, 2].map(startCorrect);
   const liar = new LyingReplica();
   const home = homes[LIAR] ?? "";
