@@ -4,15 +4,7 @@ import { chmodSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { freePorts } from "@narses/cli";
 import { deriveReplicaSeeds } from "@narses/crypto";
-import {
-  connect,
-  createCluster,
-  loadKeyFile,
-  loadRules,
-  signingKeyFromSeed,
-  silentLogger,
-  startReplica,
-} from "narses";
+import { connect, createCluster, loadKeyFile, loadRules, signingKeyFromSeed, silentLogger, startReplica } from "narses";
 import { expect, onTestFinished, test } from "vitest";
 import { Forger, TRUE } from "../liar/forgeries.ts";
 import { LyingReplica } from "../liar/lying-replica.ts";
