@@ -164,6 +164,8 @@ describe("bad input", () => {
     expect((await ask("/status", undefined, {}, first)).error.message).toMatch(/0 of 1 replicas are reachable/);
     await small.restart();
     await until(async () => (await submit("lost", "k", first)).status === 200);
+    // The connection that reads may come back later than the one that submits.
+    await until(async () => (await ask("/status", undefined, {}, first)).status === 200);
     expect(await stream("/events?from=1", /never/, {}, first)).toMatch(/event: failure\n.*subscribe from slot \d+/);
     expect(await ask("/events?from=1&limit=1", undefined, {}, first)).toMatchObject({ status: 410 });
     await small.expectOutput("events --dir @log", 5, /pruned/);
