@@ -69,7 +69,15 @@ class Bank {
   async call(route: string, body?: object): Promise<unknown> {
     const headers = { authorization: `Bearer ${this.#token}`, "content-type": "application/json" };
     const post = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
-    const response = await fetch(`http://127.0.0.1:${this.#port}/api/v1/${route}`, { headers, ...post });
+    // A fast machine exceeds the gateway's rate limit, which refuses a request before it does anything.
+    const response = await until(
+      "the gateway's rate limit",
+      async () => {
+        const answer = await fetch(`http://127.0.0.1:${this.#port}/api/v1/${route}`, { headers, ...post });
+        return answer.status === 429 && (await answer.clone().text()).includes("RATE_LIMITED") ? undefined : answer;
+      },
+      { pollMs: 100 },
+    );
     if (!response.ok) throw new RangeError(`${route} answered ${response.status}: ${await response.text()}`);
     return response.json();
   }
