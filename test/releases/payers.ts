@@ -25,7 +25,7 @@ export function throughGateway(
 ): Submit {
   const { codec } = new Epochs(cluster).current;
   let sessions = 0;
-  return async (operation) => {
+  return async function pay(operation): Promise<void> {
     const { head } = (await call("cluster")) as { head: number };
     const { bytes } = codec.makeBundle({
       key,
@@ -35,7 +35,9 @@ export function throughGateway(
       operations: [{ kind: "apply", payload: encodePayload(operation) }],
     });
     const answer = await call("operations", { bundle: Buffer.from(bytes).toString("base64") });
-    const { outcomes } = answer as { outcomes: readonly { status: string }[] };
+    const { outcomes } = answer as { outcomes: readonly { status: string; code?: string }[] };
+    // Other clients share this key, so they can evict the session. The payment's own key makes a repeat safe.
+    if (outcomes[0]?.code === "EVICTED") return pay(operation);
     if (outcomes[0]?.status !== "ok") throw new RangeError(`the gateway answered ${JSON.stringify(answer)}`);
   };
 }
