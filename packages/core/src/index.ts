@@ -319,7 +319,7 @@ export {
 export { RulesFolder, type RulesFile } from "./application/rules-folder.ts";
 export { schemasOf } from "./application/rules-schemas.ts";
 export { highest } from "./values/highest.ts";
-export { acceptsPriorityRequests, hasVersion2 } from "./config/execution-version.ts";
+export { acceptsPriorityRequests, behavioursOf, type Behaviours } from "./config/behaviours.ts";
 export { rulesOld } from "./errors/rules-old.ts";
 export { START_OVER } from "./errors/start-over.ts";
 export { SourcePace } from "./protocol/source-pace.ts";

@@ -1,5 +1,5 @@
 /** Tests the context that a state machine receives with an operation. */
-import { seqNum, type ApplyContext, type StateMachine } from "@narses/core";
+import { behavioursOf, seqNum, type ApplyContext, type StateMachine } from "@narses/core";
 import { decodeResult } from "@narses/wire";
 import { expect, test } from "vitest";
 import { ownPayloads, runOperation } from "../src/executor/operation.ts";
@@ -21,6 +21,7 @@ function run(app: StateMachine, operation = apply(0)): unknown {
     time: 1,
     previousTime: 0,
     version: 1,
+    does: behavioursOf(tools.cluster.parameters),
     seq: seqNum(1),
     bundle,
     random: () => () => 0.5,

@@ -3,7 +3,7 @@
  * the process with an unhandled rejection, which vitest would report.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { defineStateMachine, requestId, seqNum, type StateMachine } from "@narses/core";
+import { behavioursOf, defineStateMachine, requestId, seqNum, type StateMachine } from "@narses/core";
 import { decodeResult, encodePayload } from "@narses/wire";
 import { describe, expect, test } from "vitest";
 import * as z from "zod";
@@ -38,6 +38,7 @@ async function run(
     time: 1,
     previousTime: 0,
     version: 1,
+    does: behavioursOf(tools.cluster.parameters),
     seq: seqNum(1),
     bundle,
     random: () => () => 0.5,

@@ -1,5 +1,5 @@
 /** Tests fast reads: what a replica answers, since which slot the answer holds, and when the replica refuses. */
-import { seqNum, toHex, type StateMachine } from "@narses/core";
+import { behavioursOf, seqNum, toHex, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodeResult, encodePayload } from "@narses/wire";
 import { beforeEach, describe, expect, test } from "vitest";
@@ -68,6 +68,7 @@ const reads = (options: Partial<FastReadsOptions> = {}): ReturnType<typeof creat
     state,
     app,
     ordered: false,
+    does: behavioursOf(tools.cluster.parameters),
     hasher,
     head: () => executor.head.header,
     halted: () => undefined,

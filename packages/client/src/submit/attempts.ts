@@ -4,8 +4,8 @@
 import {
   acceptsPriorityRequests,
   attemptLifetimeMs,
+  behavioursOf,
   dated,
-  hasVersion2,
   NarsesError,
   type ClusterConfig,
   type Operation,
@@ -22,7 +22,7 @@ export const needsPriority = (cluster: ClusterConfig, deferrals: number): boolea
 /** Gives a keyed operation the time of its call, so that nobody can have it executed after its key has expired. */
 export function withDate({ parameters }: ClusterConfig, operation: Operation, calledMs: number): Operation {
   const { idempotency } = operation;
-  if (idempotency === undefined || !hasVersion2(parameters)) return operation;
+  if (idempotency === undefined || !behavioursOf(parameters).datesAttempts) return operation;
   return { ...operation, idempotency: dated(idempotency, calledMs) };
 }
 
@@ -32,7 +32,8 @@ export function expiryOf(
   { idempotency }: Operation,
   ageMs: number,
 ): NarsesError | undefined {
-  if (idempotency === undefined || !hasVersion2(parameters) || ageMs <= attemptLifetimeMs(parameters)) return undefined;
+  if (idempotency === undefined || !behavioursOf(parameters).datesAttempts || ageMs <= attemptLifetimeMs(parameters))
+    return undefined;
   const message =
     `this call began ${Math.round(ageMs / 1_000)} s ago, which is too long for the check of its idempotency key, so it ` +
     "executed nothing; submit it again only if the key was first used less than parameters.idempotencyMs ago";

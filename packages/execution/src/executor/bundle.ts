@@ -1,13 +1,5 @@
 /** Executes one bundle of a slot: each of its operations at most once, and then the bookkeeping of its session. */
-import {
-  hasVersion2,
-  type Bundle,
-  type ClientId,
-  type Digest,
-  type Operation,
-  type Parameters,
-  type SeqNum,
-} from "@narses/core";
+import type { Behaviours, Bundle, ClientId, Digest, Operation, SeqNum } from "@narses/core";
 import { asRepeated } from "@narses/wire";
 import type { CurrentEpoch } from "../reconfiguration/change.ts";
 import type { DecodedSessions } from "../sessions/decoded-sessions.ts";
@@ -93,7 +85,7 @@ export function executeBundle(tools: Tools, orderedBundle: OrderedBundle): Execu
   // If an earlier slot executed this bundle, `kept` holds its results, which are repeated.
   const found = replies.find(session, bundle);
   orderedBundle.room.begin(orderedBundle.leafIndex);
-  const kept = found && asRepeatedReply(found, parameters, orderedBundle.room);
+  const kept = found && asRepeatedReply(found, tools.does, orderedBundle.room);
   const { low, ackLow } = session;
   const dropped = acknowledge(session, Math.min(bundle.ackLow, bundle.ridFirst - 1)).map(({ ridFirst }) =>
     replyKey(bundle, ridFirst),
@@ -138,14 +130,14 @@ export function executeBundle(tools: Tools, orderedBundle: OrderedBundle): Execu
 }
 
 /** Returns kept results as a block repeats them. Their events belong to the block in which they were executed. */
-function asRepeatedReply(kept: KeptReply, parameters: Parameters, room: ResultRoom): KeptReply {
-  if (hasVersion2(parameters)) {
+function asRepeatedReply(kept: KeptReply, does: Behaviours, room: ResultRoom): KeptReply {
+  if (does.countsRepeatedResults) {
     // Nobody is answered from a repetition, so it can do without results for which the slot has no room.
     const bytes = bytesOf(kept.results);
     if (bytes > room.bytesMax) return { ...kept, results: [] };
     room.use(bytes);
   }
-  return parameters.eventsOnce === true ? { ...kept, results: kept.results.map(asRepeated) } : kept;
+  return does.emitsEventsOnce ? { ...kept, results: kept.results.map(asRepeated) } : kept;
 }
 
 interface Done {
@@ -283,7 +275,7 @@ function refusalByParty({ app, logger, parameters }: Tools, run: BundleRun, inde
 const ADMITTED = new Uint8Array(0);
 
 function executeOperations(tools: Tools, run: BundleRun): BundleResults {
-  const { app, logger, hasher, parameters, epoch, shared, meter, onWork } = tools;
+  const { app, logger, hasher, parameters, does, epoch, shared, meter, onWork } = tools;
   const { writes, orderedBundle, session, kept } = run;
   const { bundle, time, previousTime, seq, seed } = orderedBundle;
   const { room, work, hasPriority, leafIndex, batchDigest: batch, interceptor } = orderedBundle;
@@ -291,7 +283,6 @@ function executeOperations(tools: Tools, run: BundleRun): BundleResults {
   let denial: Uint8Array | undefined;
   let isDeferred = wouldOvertake(session, bundle);
   const { operations, publicKey } = bundle;
-  const { idempotencyMs: keptMs = 0 } = parameters;
   const payloads = ownPayloads(operations);
   const common: BundleContext = {
     state: writes,
@@ -301,7 +292,7 @@ function executeOperations(tools: Tools, run: BundleRun): BundleResults {
     time,
     previousTime,
     version: orderedBundle.version,
-    executionVersion: parameters.executionVersion,
+    does,
     seq,
     bundle,
     epoch,
@@ -331,7 +322,7 @@ function executeOperations(tools: Tools, run: BundleRun): BundleResults {
     }
     const isKeyed = idempotency !== undefined;
     const key =
-      isKeyed && keptMs > 0
+      isKeyed && does.takesIdempotencyKeys
         ? new IdempotencyKey({ state: writes, hasher, parameters, time, publicKey, idempotency })
         : undefined;
     isDeferred ||= key?.isStale === true;
@@ -341,7 +332,7 @@ function executeOperations(tools: Tools, run: BundleRun): BundleResults {
       continue;
     }
     work?.begin(leafIndex);
-    // Without the parameter, a key makes the payload invalid, as in earlier releases. So does an empty range.
+    // A cluster that takes no keys refuses the operation as invalid, which an empty range is.
     const end = isKeyed && key === undefined ? from : to;
     const position = { kind, payloads, from, to: end, index, bytesMax: room.bytesMax };
     const result =

@@ -1,6 +1,7 @@
 /** Runs the timers that are due in a slot, before the slot's bundles. Each timer runs once, whatever its result. */
 import {
   assert,
+  type Behaviours,
   type Digest,
   type Hasher,
   type Logger,
@@ -27,6 +28,7 @@ export interface DueOptions {
   readonly hasher: Hasher;
   readonly logger: Logger;
   readonly parameters: Parameters;
+  readonly does: Behaviours;
   readonly shared: SharedValues | undefined;
   readonly meter: Meter | undefined;
   readonly onWork?: ((units: number) => void) | undefined;
@@ -82,7 +84,7 @@ export function runDue(
 }
 
 function runTimer(
-  { state, app, hasher, logger, parameters, shared, meter }: DueOptions,
+  { state, app, hasher, logger, parameters, does, shared, meter }: DueOptions,
   { seq, batchDigest: batch, time, previousTime, seed, interceptor }: SlotTime,
   timer: Timer,
   index: number,
@@ -99,7 +101,7 @@ function runTimer(
     time,
     previousTime,
     version: appVersionIn(state),
-    executionVersion: parameters.executionVersion,
+    does,
     seq,
     bundle: { client, publicKey, ridFirst: rid },
     timer: id,

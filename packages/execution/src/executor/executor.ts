@@ -4,9 +4,9 @@
  * With `checkpointRoots`, it commits to the state of the last checkpoint instead.
  */
 import {
+  behavioursOf,
   fromHex,
   hasOwnStateRoot,
-  hasVersion2,
   InvariantViolation,
   NULL_DIGEST,
   requireKnownParameters,
@@ -122,8 +122,10 @@ const DIGEST_BYTES = 32;
 export function createExecutor(options: ExecutorOptions): Executor {
   requireKnownParameters(options, "the cluster's configuration");
   const { state, hasher, logger } = options;
+  const does = behavioursOf(options.parameters);
   const lasting = {
     ...options,
+    does,
     meter: meterFor(options.parameters.workMax),
     table: new SessionTable(state, options.parameters),
     sessions: options.sessions ?? new DecodedSessions(),
@@ -166,11 +168,10 @@ export function createExecutor(options: ExecutorOptions): Executor {
       const timers = runDue(tools, { seq, batchDigest, time, previousTime, seed, interceptor });
       const sessionOf = (bundle: Bundle): Session | undefined =>
         tools.sessions.read(state, bundle, parameters.sessionWindow);
-      const mayDefer = tools.meter !== undefined || hasVersion2(parameters);
-      const priorityIndex = mayDefer ? priorityIn(batch?.bundles ?? [], sessionOf) : undefined;
-      const sharers = hasVersion2(parameters) ? operationsIn(batch) : Infinity;
+      const priorityIndex = priorityIn(batch?.bundles ?? [], sessionOf);
+      const sharers = does.sharesWork ? operationsIn(batch) : Infinity;
       const work = tools.meter && new SlotWork(tools.meter, priorityIndex, sharers);
-      const room = new ResultRoom(batch?.bundles.length ?? 0, hasVersion2(parameters) ? priorityIndex : undefined);
+      const room = new ResultRoom(batch?.bundles.length ?? 0, does.reservesRoomForPriority ? priorityIndex : undefined);
       const version = appVersionIn(state);
       let ordered = 0;
       options.onProgress?.(0);

@@ -10,6 +10,7 @@ import {
   describeError,
   plainRefusalOf,
   requestId,
+  type Behaviours,
   type Bundle,
   type Caller,
   type ClientId,
@@ -52,8 +53,7 @@ export interface BundleContext {
   readonly previousTime: number;
   /** The version of the state machine's rules that is in effect. */
   readonly version: number;
-  /** The cluster's parameter of that name. */
-  readonly executionVersion?: number | undefined;
+  readonly does: Behaviours;
   readonly seq: SeqNum;
   /** The client that submitted the operations, and the first request id. */
   readonly bundle: Pick<Bundle, "client" | "publicKey" | "ridFirst">;
@@ -121,11 +121,9 @@ function outOfWork(meter: Meter): Uint8Array {
   return encodeResult({ status: "rejected", ...workExceeded(meter), data: { workMax } });
 }
 
-/** Returns what replaces a result that does not fit. With version 2, it is refused only if no block could hold it. */
-const outOfRoom = (
-  { length }: Uint8Array,
-  { executionVersion = 1 }: Pick<OperationInfo, "executionVersion">,
-): Uint8Array => (executionVersion >= 2 && length <= RESULT_BYTES_MAX ? NOT_EXECUTED.deferred : TOO_LARGE);
+/** Returns what replaces a result that does not fit. */
+const outOfRoom = ({ length }: Uint8Array, { does }: Pick<OperationInfo, "does">): Uint8Array =>
+  does.defersLargeResults && length <= RESULT_BYTES_MAX ? NOT_EXECUTED.deferred : TOO_LARGE;
 
 /**
  * Copies all payloads of a bundle into one buffer, which is the same on every replica. The copy is needed because the
@@ -249,13 +247,9 @@ const callerOf = ({ bundle }: BundleContext): Caller => ({
   publicKey: bundle.publicKey.slice(),
 });
 
-const infoOf = (
-  { logger, seq, bundle, executionVersion }: BundleContext,
-  index: number,
-  bytesMax: number,
-): OperationInfo => ({
+const infoOf = ({ logger, seq, bundle, does }: BundleContext, index: number, bytesMax: number): OperationInfo => ({
   logger,
-  executionVersion,
+  does,
   bytesMax,
   seq,
   rid: bundle.ridFirst + index,
@@ -283,8 +277,7 @@ export interface OperationInfo {
   readonly seq: SeqNum;
   readonly rid?: number;
   readonly client?: ClientId;
-  /** The cluster's parameter of that name. */
-  readonly executionVersion?: number | undefined;
+  readonly does: Behaviours;
 }
 
 /**
@@ -353,7 +346,7 @@ export function logLater(logger: Logger, fields: LogFields, error: unknown): voi
 }
 
 function encodeFailure(
-  { logger, seq, rid, client, executionVersion = 1 }: OperationInfo,
+  { logger, seq, rid, client, does }: OperationInfo,
   error: unknown,
   meter: Meter | undefined,
 ): Uint8Array {
@@ -361,7 +354,7 @@ function encodeFailure(
   // stops the replica instead of becoming a result.
   if (error instanceof DeterminismViolation) throw error;
   if (meter?.isExceeded === true) return outOfWork(meter);
-  const refusal = refusalOf((executionVersion >= 2 ? plainRefusalOf(error) : undefined) ?? error);
+  const refusal = refusalOf((does.refusesPlainly ? plainRefusalOf(error) : undefined) ?? error);
   if (refusal !== undefined) {
     try {
       const bytes = encodeResult(refusal);

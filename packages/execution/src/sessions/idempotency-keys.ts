@@ -3,17 +3,17 @@
  * A repeat is not executed, and its client fetches the receipt of the first use. So no block shows an effect twice, and a
  * client that lies about the hash of its operation cannot obtain a receipt for something that never ran.
  *
- * A primary can hold a signed attempt back. With `executionVersion` 2, an attempt therefore bears the time of its call,
- * and is judged as of that time. It may execute only for a limited lifetime, and records stay that much longer.
+ * A primary can hold a signed attempt back. An attempt therefore bears the time of its call, and is judged as of that
+ * time. It may execute only for a limited lifetime, and records stay that much longer.
  *
  * The names of the records are listed in groups, in order of use. Starting a group removes expired ones.
  */
 import {
   attemptLifetimeMs,
+  behavioursOf,
   bytesEqual,
   dateOf,
   firstUseText,
-  hasVersion2,
   IDEMPOTENCY_HASH_BYTES,
   KEY_CONFLICT,
   KEY_REPEATED,
@@ -37,7 +37,7 @@ const BOUNDS_KEY = "c/key-groups";
 const groupKey = (number: number): string => `c/key-groups/${number}`;
 const recordKey = (name: Uint8Array): string => `c/key/${toHex(name)}`;
 
-/** A record names its signer if it is counted, which it is with `executionVersion` 2. */
+/** A record names its signer if it is counted. */
 type KeyRecord = readonly [
   usedMs: number,
   operationHash: Uint8Array,
@@ -82,8 +82,9 @@ export class IdempotencyKey {
     const { state, hasher, parameters, time, publicKey, idempotency } = use;
     const { idempotencyMs = 0 } = parameters;
     const owned = Uint8Array.of(...publicKey, ...idempotency.subarray(0, IDEMPOTENCY_HASH_BYTES));
-    const lifetimeMs = hasVersion2(parameters) ? attemptLifetimeMs(parameters) : 0;
-    const calledMs = hasVersion2(parameters) ? Math.min(time, dateOf(idempotency, time) ?? time) : time;
+    const { datesAttempts } = behavioursOf(parameters);
+    const lifetimeMs = datesAttempts ? attemptLifetimeMs(parameters) : 0;
+    const calledMs = datesAttempts ? Math.min(time, dateOf(idempotency, time) ?? time) : time;
     this.isStale = time - calledMs > lifetimeMs;
     this.#use = use;
     this.#name = hasher.sha256(owned).slice(0, IDEMPOTENCY_HASH_BYTES);
@@ -98,7 +99,7 @@ export class IdempotencyKey {
     if (this.#record === undefined) return this.#hasRoom() ? undefined : FULL;
     const [usedMs, operationHash, epoch, seq, operation] = this.#record;
     if (usedMs < this.#repeatsFromMs) return undefined;
-    const isSame = hasVersion2(this.#use.parameters)
+    const isSame = behavioursOf(this.#use.parameters).datesAttempts
       ? bytesEqual(withoutDate(operationHash), withoutDate(this.#operationHash))
       : bytesEqual(operationHash, this.#operationHash);
     const code = isSame ? KEY_REPEATED : KEY_CONFLICT;
@@ -109,7 +110,7 @@ export class IdempotencyKey {
   record({ epoch, seq, operation }: FirstUse): void {
     const { state, parameters, time, publicKey } = this.#use;
     const wasCounted = this.#record?.[5] !== undefined;
-    const isCounted = hasVersion2(parameters);
+    const isCounted = behavioursOf(parameters).countsIdempotencyKeys;
     const record = [time, this.#operationHash, epoch, seq, operation, ...(isCounted ? [publicKey] : [])];
     writeRecord(state, recordKey(this.#name), record);
     if (isCounted !== wasCounted) countKeys(state, publicKey, isCounted ? 1 : -1);

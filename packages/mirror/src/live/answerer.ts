@@ -1,5 +1,6 @@
 /** Answers the questions of other callers from a mirror's state, with the limits and access rules of the replicas. */
 import {
+  behavioursOf,
   atOnce,
   NarsesError,
   toHex,
@@ -195,14 +196,14 @@ export class Answerer {
       publicKey: new Uint8Array(asker.publicKey),
     });
     const context = { app, state: { get }, ordered, place: notedPlace, meter: meterFor(this.#workMax), caller };
-    const { executionVersion } = epochs.at(place.seq).cluster.parameters;
+    const does = behavioursOf(epochs.at(place.seq).cluster.parameters);
     let hasFailed = false;
     // The executor's texts speak of an operation and of the replicas, which know nothing of this question.
     const error: Logger["error"] = (fields) => {
       hasFailed = true;
       logger.error(fields, "the handler of a question threw an unexpected error");
     };
-    const info = { logger: { ...silentLogger, error }, bytesMax: RESULT_BYTES_MAX, seq: place.seq, executionVersion };
+    const info = { logger: { ...silentLogger, error }, bytesMax: RESULT_BYTES_MAX, seq: place.seq, does };
     try {
       // A handler may change its question, which is asked again later.
       const ran = within(this.limitMs + GRACE_MS, () => perform(new Uint8Array(question), context, info));

@@ -9,7 +9,7 @@
  * pre-prepare.ts checks the watermarks, timestamps.ts the timestamp, and the runtime each bundle. No backup can tell whether a
  * primary knew that a bundle had executed, so execution makes such a bundle cheap instead.
  */
-import { fitsSlot, hasVersion2, type Batch, type SeqNum } from "@narses/core";
+import { behavioursOf, fitsSlot, type Batch, type SeqNum } from "@narses/core";
 import { isPriorityRequest } from "./priority-requests.ts";
 import { isDueAt } from "./application-timers.ts";
 import type { Replica } from "../state/state.ts";
@@ -30,12 +30,12 @@ export function checkBatch(r: Replica, batch: Batch, seq: SeqNum): string | unde
   if (batch.bytes.length > p.batchBytesMax + BATCH_OVERHEAD_BYTES)
     return `${batch.bytes.length} bytes, at most ${p.batchBytesMax}`;
   const priorityRequests = batch.bundles.filter(isPriorityRequest).length;
-  const priorityMax = hasVersion2(p) ? 1 : 0;
+  const does = behavioursOf(p);
+  const priorityMax = does.takesPriorityRequests ? 1 : 0;
   if (priorityRequests > priorityMax) return `${priorityRequests} priority requests, at most ${priorityMax}`;
   if (!batch.bundles.every(({ session }) => fitsSlot(session, seq)))
     return "a session number is too high for this slot";
-  // Replicas of earlier releases accept the following batches, and must not be left alone in a view.
-  if (!hasVersion2(p)) return undefined;
+  if (!does.checksBundlesOfBatches) return undefined;
   const bytes = batch.bundles.reduce((sum, bundle) => sum + bundle.bytes.length, 0);
   if (bytes > p.batchBytesMax) return `${bytes} bytes of bundles, at most ${p.batchBytesMax}`;
   const digests = new Set(batch.bundles.map(({ digest }) => digest));
@@ -53,4 +53,4 @@ const BATCH_OVERHEAD_BYTES = 1 << 19;
  * primary, which may execute faster. The slots of a NEW-VIEW were limited in the view that proposed them.
  */
 export const isBeyondDepth = ({ config: { parameters }, executed, newViewMaxSeq }: Replica, seq: SeqNum): boolean =>
-  hasVersion2(parameters) && seq > executed + parameters.pipelineDepth && seq > newViewMaxSeq;
+  behavioursOf(parameters).limitsPipeline && seq > executed + parameters.pipelineDepth && seq > newViewMaxSeq;

@@ -4,7 +4,7 @@
  *
  * A backup delays its PREPARE for a slot whose worst case would not finish in time. A delayed vote is always safe.
  */
-import { hasVersion2, seqNum, TICK_MS, type SeqNum } from "@narses/core";
+import { behavioursOf, seqNum, TICK_MS, type SeqNum } from "@narses/core";
 import type { Replica } from "../state/state.ts";
 import { scaled } from "../state/synchroniser.ts";
 import { hasTerms, termTicks } from "../state/term-length.ts";
@@ -34,7 +34,7 @@ function budgetsOf(r: Replica, seq: SeqNum): number {
 /** Returns whether this backup must not prepare the slot yet. The answer can change with each tick and each execution. */
 export function outlastsTerm(r: Replica, seq: SeqNum): boolean {
   const { parameters } = r.config;
-  if (!hasTerms(r) || !hasVersion2(parameters) || seq <= r.newViewMaxSeq) return false;
+  if (!hasTerms(r) || !behavioursOf(parameters).endsWorkWithTerm || seq <= r.newViewMaxSeq) return false;
   const { term, progressTick, progressed } = r.watch;
   const timeoutMs = parameters.requestTimeoutTicks * TICK_MS;
   const termMs = scaled(r, termTicks(r)) * TICK_MS;

@@ -48,7 +48,6 @@ interface Link {
 export class ForkWatch {
   readonly #options: ForkWatchOptions;
   readonly #comparison: Comparison;
-  readonly #isOn: boolean;
   /** The connected peers. */
   readonly #links = new Map<ReplicaId, Link>();
   #tick = 0;
@@ -60,8 +59,6 @@ export class ForkWatch {
 
   constructor(options: ForkWatchOptions) {
     this.#options = options;
-    // Earlier releases take a report for an invalid frame.
-    this.#isOn = (options.cluster.parameters.executionVersion ?? 1) >= 2;
     this.#oldest = options.head();
     this.#comparison = new Comparison(options.quorums, { seq: this.#oldest.header.seq, hash: this.#oldest.hash });
   }
@@ -106,7 +103,7 @@ export class ForkWatch {
 
   /** Call this before anything about the block is sent. */
   executed(seq: number, hash: Head["hash"]): void {
-    if (this.#isOn) this.#comparison.executed({ seq, hash });
+    this.#comparison.executed({ seq, hash });
   }
 
   replaced(): void {
@@ -116,7 +113,7 @@ export class ForkWatch {
   }
 
   message(from: ReplicaId, report: BlockReport): void {
-    if (this.#isOn) this.#comparison.reported(from, report);
+    this.#comparison.reported(from, report);
   }
 
   peer(replica: ReplicaId, connected: boolean): void {
@@ -127,7 +124,7 @@ export class ForkWatch {
   }
 
   tick(): void {
-    if (!this.#isOn || ++this.#tick % BLOCK_REPORT_TICKS !== 0) return;
+    if (++this.#tick % BLOCK_REPORT_TICKS !== 0) return;
     for (const [replica, link] of this.#links) this.#report(replica, link);
     this.#log();
   }

@@ -14,6 +14,7 @@
  */
 import {
   AppRejection,
+  type Behaviours,
   type BlockHeader,
   type Hasher,
   type Logger,
@@ -44,7 +45,7 @@ export interface FastReadsOptions {
   /** True if the cluster keeps an ordered index of the application's keys. */
   readonly ordered: boolean;
   readonly workMax?: number | undefined;
-  readonly executionVersion?: number | undefined;
+  readonly does: Behaviours;
   readonly hasher: Hasher;
   readonly head: () => BlockHeader;
   readonly halted: () => Halt | undefined;
@@ -127,7 +128,7 @@ interface Evaluated {
 }
 
 function evaluate(
-  { state, app, ordered, workMax, executionVersion, logger }: FastReadsOptions,
+  { state, app, ordered, workMax, does, logger }: FastReadsOptions,
   question: Uint8Array,
   header: BlockHeader,
 ): Evaluated {
@@ -157,7 +158,7 @@ function evaluate(
   const result = runQuery(
     question,
     { app, state: reader, ordered, place, caller, meter: meterFor(workMax) },
-    { logger, bytesMax: RESULT_BYTES_MAX, seq: header.seq, executionVersion },
+    { logger, bytesMax: RESULT_BYTES_MAX, seq: header.seq, does },
   );
   // The state machine may have caught the refusal, and its answer would then differ from that of an ordered query.
   if (asked.forCaller) throw new CallError("NOT_ALLOWED", NO_CALLER);

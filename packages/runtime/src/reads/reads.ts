@@ -1,5 +1,5 @@
 /** Assembles the reads that need no ordering: fast reads, stale reads with proof, and snapshots. */
-import { leaseMs, traitsOf, type EngineConfig, type ReadAt, type StableCheckpoint } from "@narses/core";
+import { behavioursOf, leaseMs, traitsOf, type EngineConfig, type ReadAt, type StableCheckpoint } from "@narses/core";
 import type { Executor } from "@narses/execution";
 import { CallError } from "../base/call-error.ts";
 import { epochStart, proofCodec } from "./epoch-start.ts";
@@ -78,7 +78,7 @@ export function createReads(
     app,
     ordered,
     workMax: cluster.parameters.workMax,
-    executionVersion: cluster.parameters.executionVersion,
+    does: behavioursOf(cluster.parameters),
     halted: () => halted() ?? doubt(),
     nowMs,
     head: () => executor.head.header,

@@ -60,7 +60,7 @@ export const TAG = {
   COMMITTED: 57,
   // to the primary of a new view
   BACKED_VIEW_CHANGE: 58,
-  // between replicas, with `executionVersion` 2
+  // between replicas
   BLOCK_REPORT: 59,
   // client to replica
   CALL: 48,
