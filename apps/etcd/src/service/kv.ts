@@ -1,9 +1,9 @@
 /** The KV service. Reads run on the mirror, and everything that may write is ordered. */
 import type { Steps } from "@narses/coordination/gateway";
+import { behavioursOf } from "@narses/coordination/machine";
 import { NarsesError, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, EtcdService } from "../protocol/service.ts";
-import { behavioursOf } from "../state-machine/behaviours.ts";
 import { checkRevision } from "../state-machine/compaction.ts";
 import { holdsFor } from "../state-machine/comparisons.ts";
 import { metaOf, type Meta } from "../state-machine/meta.ts";
@@ -108,8 +108,8 @@ async function compact(backend: Backend, request: pb.CompactionRequest, call: Ca
 /** Before version 3 of the rules, the replicas refuse more than the default. */
 function limitOf({ mirror }: Backend, maxTxnOps = TXN_OPERATIONS_MAX): number {
   if (maxTxnOps <= TXN_OPERATIONS_MAX) return maxTxnOps;
-  const { takesLongTransactions } = mirror.read((context) => behavioursOf(context));
-  return takesLongTransactions ? maxTxnOps : TXN_OPERATIONS_MAX;
+  const { hasWiderSchema } = mirror.read((context) => behavioursOf(context));
+  return hasWiderSchema ? maxTxnOps : TXN_OPERATIONS_MAX;
 }
 
 export const kvService = (backend: Backend, maxTxnOps: number | undefined): EtcdService["KV"] => ({

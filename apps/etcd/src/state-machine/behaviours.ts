@@ -17,8 +17,6 @@ const FIRST_VERSIONS = {
   sweepsInBacklog: 3,
   /** A write that the grants deny is first refused for a missing lease, key or revision. */
   checksStepsBeforeDenial: 3,
-  /** A branch of a transaction may have more than 128 operations. */
-  takesLongTransactions: 3,
 } as const;
 
 export const behavioursOf: BehavioursOf<keyof typeof FIRST_VERSIONS> = defineBehaviours(FIRST_VERSIONS);

@@ -15,8 +15,6 @@ const FIRST_VERSIONS = {
   keepsDataApart: 3,
   /** No party may jump the queue of a shared lock. */
   guardsQueues: 3,
-  /** A delete that the grants deny first fails for a wrong version or for children. */
-  checksNodeBeforeDenial: 3,
   /** A container above a granted path becomes a persistent node. */
   makesAncestorsLast: 3,
 } as const;

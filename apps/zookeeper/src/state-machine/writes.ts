@@ -104,7 +104,6 @@ function remove(work: Work, writer: Writer, path: string, version: number): Answ
   const node = nodeAt(work.store, path);
   if (node === undefined) return failure(ERROR.NO_NODE);
   const isGranted = mayChange(work.store, writer.signer, node);
-  if (!isGranted && !writer.does.checksNodeBeforeDenial) return failure(ERROR.NO_AUTH);
   if (version !== -1 && version !== node.version) return failure(ERROR.BAD_VERSION);
   if (node.children > 0) return failure(ERROR.NOT_EMPTY);
   // This comes last, so that a client that has lost a race gets the answer that it expects.

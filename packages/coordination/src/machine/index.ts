@@ -1,6 +1,6 @@
 /** The parts that the state machines of coordination services share. All of them are deterministic. */
 export { defineBacklog, type Backlog } from "./backlog.ts";
-export { defineBehaviours, type BehavioursOf } from "./behaviours.ts";
+export { behavioursOf, defineBehaviours, type BehavioursOf } from "./behaviours.ts";
 export {
   ALL_NAMES,
   contains,
