@@ -27,6 +27,7 @@ const ALONE = [
   "packages/wire/test/round-trip.test.ts",
   "test/memory/bounds.test.ts", // It measures the heap.
   "test/protocol/slot-cost.test.ts", // It replaces a global.
+  "test/stored/behaviours/behaviours.test.ts",
 ];
 
 /**

@@ -1,0 +1,57 @@
+/** Reaches each behaviour of the executor. */
+import { dated } from "../../../packages/core/src/protocol/idempotency.ts";
+import { apply } from "../../../packages/execution/test/support/cluster.ts";
+import { times, type Script } from "./recorder.ts";
+
+const job = (units: number, bytes = 0) => apply({ type: "job", units, bytes });
+
+export const EXECUTOR_SCRIPTS: readonly Script[] = [
+  {
+    rows: ["executor.emitsEventsOnce"],
+    run({ bundle, order }) {
+      const twice = bundle("alice", job(1));
+      order(twice);
+      order(twice);
+    },
+  },
+  {
+    rows: ["executor.takesIdempotencyKeys", "executor.countsIdempotencyKeys", "executor.datesAttempts"],
+    run({ bundle, order, time }) {
+      const keyed = (key: number, calledMs: number) => ({
+        ...job(1),
+        idempotency: dated(new Uint8Array(32).fill(key), calledMs),
+      });
+      order(bundle("alice", keyed(1, time)));
+      order(bundle("alice", keyed(1, time - 5_000)));
+      order(bundle("alice", keyed(2, time - 3 * 86_400_000)));
+    },
+  },
+  {
+    rows: ["executor.sharesWork"],
+    run: ({ bundle, order }) => order(bundle("bob", job(249_000), job(249_000)), bundle("alice", job(10_000))),
+  },
+  {
+    rows: ["executor.defersLargeResults", "executor.countsRepeatedResults"],
+    run({ bundle, order }) {
+      const small = bundle("bob", job(1));
+      const large = bundle("carol", job(1, 32_000));
+      order(small, large);
+      const copies = times(600, () => small);
+      order(large, ...copies);
+      order(bundle("alice", job(1, 100_000)), ...copies);
+    },
+  },
+  {
+    rows: ["executor.reservesRoomForPriority"],
+    run({ bundle, order }) {
+      const small = bundle("bob", job(1));
+      order(small);
+      order(bundle("carol", job(249_000)), bundle("alice", job(249_000)));
+      order(bundle("alice", job(1, 100_000)), ...times(600, () => small));
+    },
+  },
+  {
+    rows: ["executor.refusesPlainly"],
+    run: ({ send }) => send("alice", { type: "job", units: times(2_000, () => 0), bytes: 0 }),
+  },
+];

@@ -1,0 +1,48 @@
+/**
+ * Writes the chains of all scripts to the given file. Copy this folder into a checkout of the release that is to be
+ * recorded, and run it there with `node --conditions=@narses/source`.
+ */
+import { writeFileSync } from "node:fs";
+import { serialize } from "node:v8";
+import { brotliCompressSync, constants } from "node:zlib";
+import type { Parameters } from "@narses/core";
+import { testCluster } from "../../../packages/execution/test/support/cluster.ts";
+import type { AppName, StoredChain } from "./chain.ts";
+import { CONSUL_SCRIPTS } from "./consul-scripts.ts";
+import { ETCD_SCRIPTS } from "./etcd-scripts.ts";
+import { EXECUTOR_SCRIPTS } from "./executor-scripts.ts";
+import { startRecorder, type Script } from "./recorder.ts";
+import { ZOOKEEPER_SCRIPTS } from "./zookeeper-scripts.ts";
+
+interface Rules {
+  readonly parameters?: Partial<Parameters>;
+  readonly appVersion?: number;
+}
+
+const EXECUTORS: readonly Rules[] = [
+  { parameters: { executionVersion: 1, eventsOnce: false, idempotencyMs: 0, workMax: 0 } },
+  { parameters: { executionVersion: 1 } },
+  {},
+];
+const VERSIONS: readonly Rules[] = [1, 2, 3].map((appVersion) => ({ appVersion }));
+
+const chains: StoredChain[] = [];
+
+async function record(app: AppName, scripts: readonly Script[], allRules: readonly Rules[]): Promise<void> {
+  for (const script of scripts) {
+    for (const { parameters = {}, ...version } of allRules) {
+      const cluster = { ...testCluster(4, { parameters, genesis: script.genesis }).cluster, ...version };
+      const recorder = await startRecorder(app, cluster);
+      script.run(recorder);
+      chains.push({ rows: script.rows, app, cluster, blocks: recorder.blocks });
+    }
+  }
+}
+
+await record("jobs", EXECUTOR_SCRIPTS, EXECUTORS);
+await record("etcd", ETCD_SCRIPTS, VERSIONS);
+await record("zookeeper", ZOOKEEPER_SCRIPTS, VERSIONS);
+await record("consul", CONSUL_SCRIPTS, VERSIONS);
+
+const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
+writeFileSync(process.argv[2] ?? "", brotliCompressSync(serialize(chains), { params }), { flag: "wx" });
