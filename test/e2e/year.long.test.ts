@@ -59,7 +59,8 @@ test("a year of blocks is pruned to its last month, and verifies", async () => {
   };
   for (const at of [dir, ...homes])
     edit(join(at, "cluster.json"), ({ parameters }) => ({ parameters: { ...parameters, ...often } }));
-  for (const home of homes.slice(0, ARCHIVE)) edit(join(home, "replica.json"), () => ({ keepBlocks: { days: 30 } }));
+  for (const home of homes.slice(0, ARCHIVE))
+    edit(join(home, "replica.json"), () => ({ keepBlocks: { days: 30, archive: "none" } }));
 
   let wallMs = Date.UTC(2026, 0, 1);
   const clock = { monotonicMs: systemClock.monotonicMs, wallMs: () => wallMs };

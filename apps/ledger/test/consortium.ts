@@ -53,7 +53,7 @@ export async function makeHomes(...flags: readonly string[]): Promise<void> {
   // The recommended replicas prune only what the archive has.
   const keepBlocks = {
     blocks: 150,
-    ...(hasManagers && { archive: (await run("key create @archive.key")).publicKey }),
+    archive: hasManagers ? (await run("key create @archive.key")).publicKey : "none",
   };
   for (const bank of PARTIES) {
     const { fingerprint } = await run(`member review @${bank} --cluster @founding/cluster.json`);

@@ -142,7 +142,7 @@ test("a gateway that meets a damaged payment never leaves it out in silence, and
 });
 
 test("a damaged history keeps its payments of pruned blocks, and admits that some may be missing", async () => {
-  const bank = await createBank(1, { keepBlocks: { blocks: 10 } });
+  const bank = await createBank(1, { keepBlocks: { blocks: 10, archive: "none" } });
   await bank.pay(5);
   const first = await bank.serve();
   const { through } = await settledAt(first.url, { keys: bank.paid });
@@ -157,7 +157,7 @@ test("a damaged history keeps its payments of pruned blocks, and admits that som
 });
 
 test("after pruning, an old history names its gap and a new one its beginning", async () => {
-  const bank = await createBank(1, { keepBlocks: { blocks: 10 } });
+  const bank = await createBank(1, { keepBlocks: { blocks: 10, archive: "none" } });
   await bank.pay(3);
   const early = await bank.serve();
   const { through } = await settledAt(early.url, { keys: bank.paid });

@@ -33,7 +33,7 @@ beforeAll(async () => {
   await site.ok("archive @early --dir @old");
   await site.submit("old", BLOCKS);
   await site.ok("archive @history --dir @old");
-  await restartWith({ blocks: 8 });
+  await restartWith({ blocks: 8, archive: "none" });
   await until(() => firstHeld().every((first) => first > BLOCKS - 128));
 }, 1_800_000);
 afterAll(() => site.close());
@@ -77,7 +77,7 @@ test("all members get their first blocks back from an archive while they serve",
 
 test("the home of a replica that was removed while it was down gives its blocks back", async () => {
   await site.stop();
-  for (const home of HOMES.slice(0, 3)) site.configure(home, { keepBlocks: { blocks: 8 } });
+  for (const home of HOMES.slice(0, 3)) site.configure(home, { keepBlocks: { blocks: 8, archive: "none" } });
   await site.start("old");
   await until(() => firstHeld().filter((first) => first > 1).length === 3);
   await site.stop();

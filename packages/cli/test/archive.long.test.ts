@@ -21,7 +21,10 @@ const verify = "verify chain --archive @history --cluster @first.json --app @app
 const FIRST = "history/000000000000000.blocks";
 
 test("an archive survives a reconfiguration, an outage and kill -9, reports a gap, and verifies offline", async () => {
-  await site.createCluster({ parameters: { checkpointInterval: 2, logWindow: 4 } }, { keepBlocks: { blocks: 60 } });
+  await site.createCluster(
+    { parameters: { checkpointInterval: 2, logWindow: 4 } },
+    { keepBlocks: { blocks: 60, archive: "none" } },
+  );
   const main = fileURLToPath(new URL("../../narses/bin/narses.js", import.meta.url));
   const child = new Child(process.execPath, [main, ...site.argv(`${archive} --follow --every 1 --timeout 3`)]);
   const cluster = await loadCluster(site.path("first.json"));

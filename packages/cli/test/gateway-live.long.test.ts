@@ -39,7 +39,7 @@ beforeAll(async () => {
   writeFileSync(site.path("tokens"), tokens, { mode: 0o600 });
   await site.createCluster(
     { clients: "listed", reads: "application", clientKeys: members.map(hexOf) },
-    { keepBlocks: { blocks: 16 } },
+    { keepBlocks: { blocks: 16, archive: "none" } },
   );
   gateway = await site.serve(FLAGS);
 });

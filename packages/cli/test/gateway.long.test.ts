@@ -155,7 +155,7 @@ describe("bad input", () => {
   test("a pruned cursor ends the stream with the first block that is left, and a lost quorum is named", async () => {
     const small = new LogSite();
     onTestFinished(() => small.close());
-    await small.createCluster({ replicas: 1 }, { keepBlocks: { blocks: 1 } });
+    await small.createCluster({ replicas: 1 }, { keepBlocks: { blocks: 1, archive: "none" } });
     const first = await small.serve();
     const [replica] = small.replicas;
     while ((replica?.status().counters.blocksPruned ?? 0) < 2) await submit("old", undefined, first);

@@ -38,7 +38,7 @@ async function expectWholeChain(replica: number) {
 }
 
 test("four processes keep every block through a rolling restart and an interrupted move, both under load", async () => {
-  const settings = { keepBlocks: { days: 90 } };
+  const settings = { keepBlocks: { days: 90, archive: "none" } };
   const parameters = { checkpointInterval: 2, logWindow: 4, requestTimeoutTicks: 500, disconnectTimeoutTicks: 50 };
   await site.createCluster({ clients: "listed", parameters }, settings);
   await site.stop();
@@ -96,7 +96,10 @@ async function missingOn(id: number) {
 /** Starts a cluster in which only replica 3 has the first blocks. One of them needs several calls. */
 async function withOneKeeper(options: CreateClusterOptions = {}) {
   const parameters = { checkpointInterval: 2, logWindow: 4 };
-  await site.createCluster({ ...options, clients: "listed", parameters }, { keepBlocks: { blocks: 40 } });
+  await site.createCluster(
+    { ...options, clients: "listed", parameters },
+    { keepBlocks: { blocks: 40, archive: "none" } },
+  );
   await site.replicas.pop()?.stop();
   site.configure("old/replica-3", { keepBlocks: undefined });
   await site.start("old/replica-3");
@@ -169,7 +172,7 @@ test("a cluster that has shrunk serves before it has the history, and gets that 
 
 test("apply resumes a decided plan, and warns each time about blocks that no member keeps", async () => {
   await withOneKeeper();
-  await planSuccessor({ keepBlocks: { blocks: 40 } });
+  await planSuccessor({ keepBlocks: { blocks: 40, archive: "none" } });
   await site.expectOutput(`${APPLY} --timeout 120 --no-wait`, 0, /warning: no replica that stays holds blocks 1 to/);
   const warned = { epoch: 1, clusterFileUpdated: true, blocksAtRisk: [{ first: 1 }] };
   expect(await site.ok(`${APPLY} --timeout 120`)).toMatchObject(warned);

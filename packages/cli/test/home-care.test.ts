@@ -106,10 +106,13 @@ test.runIf(isRoot)("root does not write through a user's link", async () => {
 test.each([
   [{ days: 90 }, 1],
   [{ days: 90, archive: "ab".repeat(32) }, 0],
+  [{ days: 90, archive: "none" }, 0],
   [undefined, 0],
-])("a start with keepBlocks %j gives %i warnings that history can be lost", async (keepBlocks, warnings) => {
+])("with keepBlocks %j, a start and doctor each say %i times that nothing is pruned", async (keepBlocks, warnings) => {
   const warn = vi.fn<Logger["warn"]>();
   site.configure(HOME, { keepBlocks });
   await site.start(HOME, { logger: { ...silentLogger, warn } });
   expect(warn.mock.calls.filter(([{ field }]) => field === "keepBlocks")).toHaveLength(warnings);
+  const { text } = await site.run(`doctor --home @${HOME} --timeout 1`);
+  expect(text.match(/failure +pruning/g) ?? []).toHaveLength(warnings);
 });

@@ -55,7 +55,8 @@ beforeAll(async () => {
   for (const [id, home] of made.homes.entries()) {
     const file = join(home, "replica.json");
     const replica = JSON.parse(readFileSync(file, "utf8")) as object;
-    if (id !== ARCHIVE) writeFileSync(file, JSON.stringify({ ...replica, keepBlocks: { blocks: 10 } }));
+    if (id !== ARCHIVE)
+      writeFileSync(file, JSON.stringify({ ...replica, keepBlocks: { blocks: 10, archive: "none" } }));
   }
   await Promise.all([0, 1, 2, 3].map(start));
   // The first client's last reply is never acknowledged.

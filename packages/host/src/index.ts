@@ -25,6 +25,7 @@ export {
   type HomeFiles,
   type ReplicaHome,
 } from "./home/home.ts";
+export { PRUNING_PAUSED, pruningOf } from "./home/keep-blocks.ts";
 export { clientKeysOf, loadMember, type MemberFile } from "./home/member-file.ts";
 export { addressesBeyondLoopback, openAccessOf } from "./home/open-access.ts";
 export { openFilesLimit, shareOpenFiles } from "./home/open-files.ts";

@@ -98,7 +98,7 @@ test.each(["pbft", "raft", "paxos"] as const)("a mirror of a %s cluster reads ev
 });
 
 test("a mirror continues from its directory, and takes a snapshot once its blocks are pruned", async () => {
-  await site.createCluster({ parameters: SHORT_LOG }, { keepBlocks: { blocks: 4 } });
+  await site.createCluster({ parameters: SHORT_LOG }, { keepBlocks: { blocks: 4, archive: "none" } });
   const seen: (number | string)[] = [];
   const options: Partial<FollowOptions> = {
     dir: site.path("mirror"),
@@ -146,7 +146,7 @@ test("a new mirror gives onBlock every block of a long chain, unless onReset acc
 });
 
 test("a mirror with onBlock alone fails rather than skip pruned blocks, and keeps its place", async () => {
-  await site.createCluster({ replicas: 1, parameters: SHORT_LOG }, { keepBlocks: { blocks: 4 } });
+  await site.createCluster({ replicas: 1, parameters: SHORT_LOG }, { keepBlocks: { blocks: 4, archive: "none" } });
   const dir = site.path("mirror");
   const first = await openMirror({ dir });
   await first.submit(0);
@@ -392,7 +392,7 @@ test("an unfinished listener does not use up the short time limit of a query", a
 });
 
 test("a reset whose listener has failed comes again", async () => {
-  await site.createCluster({ replicas: 1, parameters: SHORT_LOG }, { keepBlocks: { blocks: 4 } });
+  await site.createCluster({ replicas: 1, parameters: SHORT_LOG }, { keepBlocks: { blocks: 4, archive: "none" } });
   await site.submit("old", 45, 0);
   await prunedPast(1);
   const dir = site.path("mirror");

@@ -69,7 +69,7 @@ test("stateBits outlasts a reconfiguration and a lost disk, and holds in proofs,
 
 test("several mirrors take a snapshot from one replica at once", async () => {
   const parameters = { stateBits: 20, checkpointInterval: 1, logWindow: 4 };
-  await site.createCluster({ replicas: 1, parameters }, { cacheBytes, keepBlocks: { blocks: 4 } });
+  await site.createCluster({ replicas: 1, parameters }, { cacheBytes, keepBlocks: { blocks: 4, archive: "none" } });
   await site.submit("old", 10, RECORDS);
   await site.submit("old", 32);
   await until(() => site.replicas[0]?.status().prunedSeq !== undefined);
@@ -100,7 +100,10 @@ test("a mirror may take longer than startMs while it makes progress", async () =
 
 test("a mirror that makes no progress fails after startMs", async () => {
   const parameters = { checkpointInterval: 1, logWindow: 4 };
-  await site.createCluster({ replicas: 1, parameters }, { localQueries: false, keepBlocks: { blocks: 4 } });
+  await site.createCluster(
+    { replicas: 1, parameters },
+    { localQueries: false, keepBlocks: { blocks: 4, archive: "none" } },
+  );
   await site.submit("old", 42);
   await until(() => site.replicas[0]?.status().prunedSeq !== undefined);
   await expect(openMirror("stuck", { startMs: 500 })).rejects.toMatchObject({ code: "TIMEOUT" });

@@ -61,7 +61,7 @@ async function prunedAll(): Promise<void> {
 
 test("a full page of an old cluster reaches a snapshot and a mirror, and its proof fails at once", async () => {
   const parameters = { stateBits: BITS, pageSplitBytes: 0, checkpointInterval: 2, logWindow: 4 };
-  await site.createCluster({ replicas: 1, parameters }, { keepBlocks: { blocks: 4 } });
+  await site.createCluster({ replicas: 1, parameters }, { keepBlocks: { blocks: 4, archive: "none" } });
   expect(await clog()).toBeGreaterThan(0);
   await prunedAll();
   await site.ok("snapshot save @saved --dir @old");
@@ -112,7 +112,7 @@ test("a cluster whose page is full adopts the rule, and then proves, transfers, 
 });
 
 test("no client can fill a page of a new cluster and so block a plan", { timeout: 280_000 }, async () => {
-  await site.createCluster({ parameters: { stateBits: BITS } }, { keepBlocks: { blocks: 4 } });
+  await site.createCluster({ parameters: { stateBits: BITS } }, { keepBlocks: { blocks: 4, archive: "none" } });
   expect(await clog()).toBe(0);
   await site.change("old", "--set batchDelayTicks=1");
   await site.submit("old", 200);

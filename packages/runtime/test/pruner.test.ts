@@ -202,6 +202,14 @@ describe("old blocks", () => {
     expect(rig.blocks.pruned).toBe(STEP + 7);
   });
 
+  test("are kept while pruning is paused, and those that were removed before are not wanted again", async () => {
+    const rig = await setUp({ blocks: 10, isPaused: true });
+    await rig.grow(3 * STEP);
+    await rig.blocks.prune(seqNum(20), new Set());
+    await rig.run();
+    expect([rig.blocks.pruned, rig.pruner.keepsFrom]).toEqual([20, 21]);
+  });
+
   test("are kept while they hold an unacknowledged reply, although their neighbours are removed", async () => {
     const rig = await setUp({ blocks: 10 });
     keepReply(rig.state, "aa", 50);

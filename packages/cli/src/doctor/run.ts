@@ -1,6 +1,14 @@
 /** Runs the checks of `doctor`, and prints what they found. */
 import type { StateMachine } from "@narses/core";
-import { dryStart, loadHome, loadHomeFiles, type HomeFiles, type ReplicaHome } from "@narses/host";
+import {
+  dryStart,
+  loadHome,
+  loadHomeFiles,
+  PRUNING_PAUSED,
+  pruningOf,
+  type HomeFiles,
+  type ReplicaHome,
+} from "@narses/host";
 import type { CommandContext } from "../context.ts";
 import { EXIT, failureOf, type Exit } from "../failure.ts";
 import { readPassphrase } from "../options.ts";
@@ -69,6 +77,8 @@ export async function doctor(context: CommandContext, flags: DoctorFlags, produc
   if (home !== undefined) {
     findings.push(...(await checkReplica(context, home, flags, app)));
     findings.push(...checkCluster(home, product, flags.clients === "open"));
+    if (pruningOf(home.keepBlocks, product.keepBlocksByDefault)?.isPaused === true)
+      findings.push(finding("pruning", "failure", PRUNING_PAUSED));
     const own = await product.checkHome?.({ ...flags, dir: home.home, key: home.keyPath }, context.signal);
     findings.push(...(own ?? []));
   }

@@ -25,7 +25,7 @@ export const REPLICA_FILE_BYTES_MAX: number = 1 << 20;
 
 const archive = z
   .string()
-  .regex(/^[0-9a-f]{64}$/, "must be the 64 hex digits that the `archive` command prints")
+  .regex(/^(?:[0-9a-f]{64}|none)$/, 'must be the 64 hex digits that the `archive` command prints, or "none"')
   .optional();
 
 const schema = z.strictObject({
@@ -64,7 +64,7 @@ const schema = z.strictObject({
   cacheBytes: z.int().min(CACHE_BYTES_MIN).default(CACHE_BYTES_DEFAULT),
   /**
    * Old blocks are removed: `{ "days": 90 }` keeps those of the last 90 days, `{ "blocks": 1000000 }` the last million.
-   * With `"archive": "KEY"` beside it, a block is also kept until that archive has it. By default all are kept.
+   * `"archive": "KEY"` beside it keeps a block until that archive has it, and `"none"` does not. By default all are kept.
    */
   keepBlocks: z
     .union([z.strictObject({ days: z.int().min(1), archive }), z.strictObject({ blocks: z.int().min(1), archive })])

@@ -38,6 +38,7 @@ import type { ReplicaOptions } from "./replica-options.ts";
 import { closeAll } from "./close-all.ts";
 import type { Surroundings } from "./surroundings.ts";
 import { openInstanceStores } from "./instance-stores.ts";
+import { pruningOf } from "../home/keep-blocks.ts";
 
 /** The inputs of one replica instance. */
 export interface InstanceContext extends Surroundings, InstanceEvents {
@@ -125,8 +126,7 @@ export async function startInstance(
       transport: trace?.tap(transport) ?? transport,
       trace,
       localQueries,
-      keepBlocks:
-        home.keepBlocks ?? (options.keepBlocksByDefault ? { blocks: options.keepBlocksByDefault } : undefined),
+      keepBlocks: pruningOf(home.keepBlocks, options.keepBlocksByDefault),
       logger,
       incidents,
       clock,

@@ -13,6 +13,7 @@ import { checkReplicaOptions, type ReplicaOptions } from "./replica-options.ts";
 import { startEpochHost, type EpochHost } from "./epoch-host.ts";
 import { startingPointOf } from "./withheld-link.ts";
 import { createPinoLogger } from "../telemetry/pino-logger.ts";
+import { PRUNING_PAUSED, pruningOf } from "../home/keep-blocks.ts";
 
 /** A replica that `startReplica` has started. `await using` stops it. */
 export interface RunningReplica<Op = unknown, Result = unknown, Question = unknown, Answer = unknown>
@@ -96,12 +97,8 @@ export async function startReplica<Op, Result, Question, Answer>(
   const damage = new DamageRecord(clock, logger);
   const openAccess = openAccessOf(home.cluster, home.listen);
   if (openAccess !== undefined) logger.warn({ listen: home.listen.join(", ") }, openAccess);
-  if (home.keepBlocks !== undefined && home.keepBlocks.archive === undefined)
-    logger.warn(
-      { field: "keepBlocks" },
-      "this replica prunes without waiting for an archive, and a block that all replicas prune is gone. " +
-        'To keep the history, run `archive`, and add its key to keepBlocks as "archive"',
-    );
+  if (pruningOf(home.keepBlocks, options.keepBlocksByDefault)?.isPaused === true)
+    logger.warn({ field: "keepBlocks" }, PRUNING_PAUSED);
   const surroundings = { home, epochs: home.epochs, clock, incidents, logger, damage, admin };
   const host = await startEpochHost(options as ReplicaOptions, surroundings, withheldLink);
   return running(home, host, admin, options);

@@ -47,6 +47,8 @@ export interface IntegrityStatus {
  */
 export type KeepBlocks = ({ readonly days: number } | { readonly blocks: number }) & {
   readonly archive?: string | undefined;
+  /** The replica removes no further block, and does not fetch the removed ones again either. */
+  readonly isPaused?: boolean;
 };
 
 /** Remembers the hashes of the latest blocks across restarts, even if those blocks never reached the disk. */

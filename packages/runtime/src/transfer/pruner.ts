@@ -107,15 +107,16 @@ export function createPruner(options: PrunerOptions): Pruner {
     const began = circumstances();
     const before = blocks.pruned ?? seqNum(0);
     const first = await firstKept(policy, blocks, options.wallMs());
-    keepsFrom = Math.min(first, (archiveMark.seq ?? Infinity) + 1);
+    const expendable = policy.isPaused === true ? before : (archiveMark.seq ?? Infinity);
+    keepsFrom = Math.min(first, expendable + 1);
     const old = Math.min(first - 1, await limit());
-    const wanted = Math.min(old, archiveMark.seq ?? old);
+    const wanted = Math.min(old, expendable);
     // An old gap is removed at once, so that the replica stops fetching it.
     const isUrgent = diskSpace.frozen || blocks.gaps.some((gap) => gap.first <= wanted);
     const worthwhile = isUrgent ? 1 : (options.intervals ?? PRUNE_INTERVALS) * checkpointInterval;
     const bytes = wanted > before ? ((await blocks.bytesOf?.(seqNum(before + 1), seqNum(wanted))) ?? 0) : 0;
     if (wanted - before < worthwhile && bytes < PRUNE_BYTES) {
-      if (old - wanted >= worthwhile) noteWaiting(wanted, old);
+      if (old - wanted >= worthwhile && archiveMark.seq !== undefined) noteWaiting(wanted, old);
       doneAt = began;
       return;
     }
