@@ -133,7 +133,7 @@ test("the new cluster has the last epoch's configuration, is signed by its admin
   await site.expectOutput(`${sign} --home @old/replica-0`, 3, /does not belong to an administrator/);
   for (const key of ["alice", "bob"]) await site.ok(`${sign} --key @${key}`);
   const { clusterId } = await site.ok(verify);
-  const other = await site.ok("recover sign @same --dir @old --key @bob");
+  const other = await site.ok("recover sign @same --dir @old --key @bob --second-successor");
   copy("new/recovery.json", "same/recovery.json");
   await site.expectOutput("recover verify @same --dir @old", 6, /one of the two files was changed/);
   writeFileSync(
@@ -146,7 +146,11 @@ test("the new cluster has the last epoch's configuration, is signed by its admin
   edit("same/cluster.json", '"parameters": {', '$&"workMaks":1,');
   const mistyped = await loadCluster(site.path("same/cluster.json"));
   edit("same/recovery.json", String(other["clusterId"]), clusterIdOf(mistyped));
-  await site.expectOutput("recover sign @same --dir @old --key @bob", 3, /parameters\.workMaks is unknown/);
+  await site.expectOutput(
+    "recover sign @same --dir @old --key @bob --second-successor",
+    3,
+    /parameters\.workMaks is unknown/,
+  );
 
   await site.start("new");
   // Submit past the block at which the old cluster's first epoch ended.
@@ -248,7 +252,7 @@ test("unchecked, missing and damaged blocks are reported, and a receipt reveals 
 test("an unsigned state to which no blocks lead is used only with --trust-state", async () => {
   await site.createCluster(
     { replicas: 1, parameters: { checkpointInterval: 2, logWindow: 4 } },
-    { keepBlocks: { blocks: 10 } },
+    { keepBlocks: { blocks: 10, archive: "none" } },
   );
   const { seq } = await site.submit("old", 110);
   await until(() => site.replicas[0]?.status().prunedSeq);

@@ -1,8 +1,9 @@
-/** Makes the mistakes of a recovery, each of which must succeed with a warning. */
+/** Makes the mistakes of a recovery. */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createCluster, type RecoveryApproval } from "@narses/host";
 import { afterAll, expect, test } from "vitest";
-import { loopbackWarnings, recordSuccessor } from "../src/snapshot/successor-warnings.ts";
+import { recordSuccessor, refuseSecondSuccessor } from "../src/snapshot/signed-successors.ts";
+import { loopbackWarnings } from "../src/snapshot/successor-warnings.ts";
 import { Site } from "./site.ts";
 
 const site = new Site();
@@ -10,7 +11,7 @@ afterAll(() => site.close());
 
 const warningsOf = async (line: string) => (await site.ok(`${line} --cluster @first.json`))["warnings"];
 
-test("a recovery warns of an old cluster that still runs, and of a signature for a second successor", async () => {
+test("a recovery warns of an old cluster that still runs, and refuses a signature for a second successor", async () => {
   await site.createCluster({ replicas: 1, clients: "listed", reads: "listed" });
   await site.submit("old", 8);
   await site.ok("snapshot save @saved --dir @old");
@@ -25,7 +26,10 @@ test("a recovery warns of an old cluster that still runs, and of a signature for
   const { clusterId } = await site.ok("recover sign @a --home @old/replica-0 --cluster @first.json");
   expect(await warningsOf("recover sign @a --home @old/replica-0")).toBeUndefined();
   const second = "recover sign @b --key @old/replica-0/replica.key";
-  expect(await warningsOf(second)).toEqual([expect.stringContaining(clusterId as string)]);
+  const unsigned = readFileSync(site.path("b/recovery.json"), "utf8");
+  await site.expectOutput(`${second} --cluster @first.json`, 2, new RegExp(`${String(clusterId)}.*--second-successor`));
+  expect(readFileSync(site.path("b/recovery.json"), "utf8")).toBe(unsigned);
+  expect(await warningsOf(`${second} --second-successor`)).toBeUndefined();
 
   const record = site.path("old/replica-0/replica.key.successors");
   rmSync(record);
@@ -40,12 +44,13 @@ test("a successor on loopback gets a warning only if the old cluster was elsewhe
   expect([...loopbackWarnings(near, near), ...loopbackWarnings(far, far)]).toEqual([]);
 });
 
-test("a record of successors that release 0.6 wrote still warns, and keeps its format", async () => {
+test("a record of successors that release 0.6 wrote still counts, and keeps its format", async () => {
   const [old, first, second] = ["a1", "b2", "c3"].map((byte) => byte.repeat(32));
   const sample = `${old} ${first}\n`;
   const file = site.path("stored.key.successors");
   writeFileSync(file, sample);
   const approval = { origin: { cluster: old }, clusterId: second } as RecoveryApproval;
-  expect(await recordSuccessor(site.path("stored.key"), approval)).toEqual([expect.stringContaining(String(first))]);
+  await expect(refuseSecondSuccessor(site.path("stored.key"), approval)).rejects.toThrow(first);
+  await recordSuccessor(site.path("stored.key"), approval);
   expect(readFileSync(file, "utf8")).toBe(`${sample}${old} ${second}\n`);
 });

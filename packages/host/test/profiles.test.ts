@@ -26,14 +26,11 @@ test("both parsers answer the cluster file of a newer release with the advice to
   }
 });
 
-test("a misspelt option gets a warning that does not show its value", async () => {
-  const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+test("a misspelt option is refused, and the error does not show its value", async () => {
   const misspelt = { passPhrase: "secret" };
-  const { cluster } = await createCluster(join(root, "misspelt"), { replicas: 1, ...misspelt });
-  createMember(join(root, "member"), { cluster, replica: 1, host: "127.0.0.1", ...misspelt });
-  expect(warn.mock.calls).toEqual([
-    [expect.stringMatching(/^createCluster .*"passPhrase".* passphrase/)],
-    [expect.stringMatching(/^createMember .*"passPhrase".* passphrase/)],
-  ]);
-  expect(warn.mock.calls.join()).not.toContain("secret");
+  const refusal = /^create\w+ has no option "passPhrase"(?!.*secret).* passphrase/;
+  await expect(createCluster(join(root, "misspelt"), { replicas: 1, ...misspelt })).rejects.toThrow(refusal);
+  const { cluster } = await createCluster(join(root, "misspelt"), { replicas: 1 });
+  const options = { cluster, replica: 1, host: "127.0.0.1", ...misspelt };
+  expect(() => createMember(join(root, "member"), options)).toThrow(refusal);
 });

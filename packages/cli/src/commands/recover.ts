@@ -65,12 +65,10 @@ export function registerRecover(program: Command, runner: Runner, product: Produ
     .option("--until <BLOCK>", "discard everything after this block", integerOption(0, Number.MAX_SAFE_INTEGER))
     .option("--trust-state", "start from a survivor's newest state, even if no quorum has signed it");
   addAppOption(addNewClusterOptions(plan), product, true);
-  add("sign", "approve the new cluster as the successor of the old one; never sign for two successors", [
-    " --key alice.key",
-    " --home old/replica-0",
-  ])
+  add("sign", "approve the new cluster as the successor of the old one", [" --key alice.key", " --home old/replica-0"])
     .option("--key <FILE>", "key of an administrator of the old cluster")
     .option("--home <DIR>", "home directory of one of the old replicas, if the old cluster had no administrators")
+    .option("--second-successor", "sign although this key has signed for another successor, which must never run")
     .option("--passphrase-file <FILE>", "file with the passphrase of the key, if it is encrypted");
   add("merge", "add the signatures that other approvers have made on their own copies of recovery.json", [
     " --from birch/recovery.json --from cobalt/recovery.json",

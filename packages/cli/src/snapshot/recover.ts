@@ -21,7 +21,8 @@ import type { CommandContext } from "../context.ts";
 import { count, fields, plural } from "../table.ts";
 import { fillHomes, newClusterOf } from "./restore.ts";
 import { originText } from "./format.ts";
-import { recordSuccessor, runningWarnings } from "./successor-warnings.ts";
+import { recordSuccessor, refuseSecondSuccessor } from "./signed-successors.ts";
+import { runningWarnings } from "./successor-warnings.ts";
 import type { SnapshotFlags } from "./flags.ts";
 
 export interface RecoverFlags extends SnapshotFlags, AppFlags {
@@ -32,6 +33,7 @@ export interface RecoverFlags extends SnapshotFlags, AppFlags {
   readonly trustLog?: boolean;
   readonly until?: number;
   readonly trustState?: boolean;
+  readonly secondSuccessor?: boolean;
   readonly accept?: number;
   readonly from?: readonly string[];
 }
@@ -222,7 +224,10 @@ function printApproval(
 
 export async function sign(context: CommandContext, directory: string, flags: RecoverFlags): Promise<undefined> {
   const old = await readCluster(flags);
-  const approval = await signRecovery(directory, old, await keyOf(flags));
+  const key = await keyOf(flags);
+  if (flags.secondSuccessor !== true)
+    await refuseSecondSuccessor(keyFileOf(flags), await recoveryApproval(directory, old));
+  const approval = await signRecovery(directory, old, key);
   const warnings = [
     ...(await recordSuccessor(keyFileOf(flags), approval)),
     // A signer may reach a replica that the planner could not.

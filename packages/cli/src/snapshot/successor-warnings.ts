@@ -1,12 +1,11 @@
 /**
- * Finds the mistakes that give a cluster two histories, or a successor that nobody reaches. None is refused, because
- * each is also a step of a rehearsal.
+ * Finds the mistakes that give a cluster two histories, or a successor that nobody reaches. Neither is refused, because a
+ * rehearsal makes both, and because one faulty replica that keeps running must not prevent a recovery.
  */
-import { appendFile, readFile } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import { Epochs } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
-import { isLoopbackAddress, type RecoveryApproval } from "@narses/host";
+import { isLoopbackAddress } from "@narses/host";
 import { createClientTransport } from "@narses/network";
 
 /** A replica that neither accepts nor refuses a connection within this time counts as stopped. */
@@ -40,28 +39,4 @@ export function loopbackWarnings(old: ClusterConfig, successor: ClusterConfig): 
     "unlike the old replicas, the new ones are on loopback, so no other machine reaches them. " +
       "To change that, repeat the command with another directory and --host",
   ];
-}
-
-/** Records a signature beside its key file, and warns if that key has signed for another successor of the same cluster. */
-export async function recordSuccessor(
-  keyFile: string,
-  { origin, clusterId }: RecoveryApproval,
-): Promise<readonly string[]> {
-  const file = `${keyFile}.successors`;
-  const prefix = `${origin.cluster} `;
-  const lines = (await readFile(file, "utf8").catch(() => "")).split("\n");
-  const signed = lines.filter((line) => line.startsWith(prefix)).map((line) => line.slice(prefix.length));
-  const warnings = signed
-    .filter((other) => other !== clusterId)
-    .map(
-      (other) =>
-        `this key has also signed for the successor ${other}, and two approved successors are two histories. ` +
-        "Pass this recovery.json on only if the other successor will never run",
-    );
-  try {
-    if (!signed.includes(clusterId)) await appendFile(file, `${prefix}${clusterId}\n`, { flush: true });
-  } catch {
-    warnings.push(`${file} cannot be written, so nothing will warn you if you sign for a second successor`);
-  }
-  return warnings;
 }

@@ -1,7 +1,7 @@
 /** Tells those who plan and sign a reconfiguration what it would break in a service. */
-import { plural, replicaState, type Product } from "@narses/cli";
+import { plural, replicaState, usage, type Product } from "@narses/cli";
 import { NarsesError } from "@narses/core";
-import { behavioursOf, GRANTS_VERSION } from "../machine/behaviours.ts";
+import { behavioursOf } from "../machine/behaviours.ts";
 import { LEASE_LAG_MS_MAX, LEASES } from "../machine/leases.ts";
 import type { Service } from "./service.ts";
 
@@ -40,7 +40,8 @@ export function changeReviewOf({ ownedLease }: Service): Review {
     if (!behavioursOf({ version: nextVersion }).hasLastingTimers) {
       const addsBudget = current.parameters.workMax === undefined && next.parameters.workMax !== undefined;
       const problem = "under version 1 of the rules, a timer that exceeds workMax stays dead";
-      return addsBudget ? [`${problem}. Switch to version ${GRANTS_VERSION} first, or in the same step`] : [];
+      if (addsBudget) throw usage(`${problem}. Plan with --upgrade, which also switches the rules`, "set");
+      return [];
     }
     const warnings = [
       oldGateways,

@@ -27,7 +27,7 @@ import { checkMembers, clientKeysOf, type MemberFile } from "./member-file.ts";
 import { keyAt } from "./new-key.ts";
 import { isNewerDefault, newParameters } from "./new-parameters.ts";
 import { defaultClients } from "./open-access.ts";
-import { warnOfUnknownOptions } from "./unknown-options.ts";
+import { refuseUnknownOptions } from "./unknown-options.ts";
 
 /** The options of `createCluster`. */
 export interface CreateClusterOptions {
@@ -161,7 +161,7 @@ const KNOWN_OPTIONS = {
 function checkOptions(options: CreateClusterOptions): void {
   if (typeof options !== "object" || options === null)
     throw invalid(`createCluster: the options must be an object, got ${JSON.stringify(options)}`, {});
-  warnOfUnknownOptions("createCluster", options, KNOWN_OPTIONS);
+  refuseUnknownOptions("createCluster", options, KNOWN_OPTIONS);
   for (const field of ["port", "websocketPort", "replicas", "f"] as const) {
     const value: unknown = options[field];
     if (value === undefined || Number.isSafeInteger(value)) continue;

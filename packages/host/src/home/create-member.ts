@@ -7,7 +7,7 @@ import { IGNORED, json } from "./create-cluster.ts";
 import { endpointOf, PORT_DEFAULT, readHost } from "./endpoints.ts";
 import { writeClusterFile } from "./link-files.ts";
 import { keyAt } from "./new-key.ts";
-import { warnOfUnknownOptions } from "./unknown-options.ts";
+import { refuseUnknownOptions } from "./unknown-options.ts";
 
 export interface CreateMemberOptions {
   /** The cluster as it was founded, from the cluster file that its replicas and clients hold. */
@@ -26,7 +26,7 @@ export interface CreateMemberOptions {
  * @throws NarsesError CONFIG_INVALID, KEY_INVALID or KEY_PASSPHRASE.
  */
 export function createMember(home: string, options: CreateMemberOptions): ReplicaInfo {
-  warnOfUnknownOptions("createMember", options, { cluster: true, replica: true, host: true, passphrase: true });
+  refuseUnknownOptions("createMember", options, { cluster: true, replica: true, host: true, passphrase: true });
   const { cluster, replica, host, passphrase } = options;
   const id = replicaId(replica);
   const at = readHost(host);
