@@ -36,7 +36,7 @@ async function administer(reader: Follower, admit?: (key: string) => Promise<voi
   await reader.shell("npx narses-ledger account create alice").ends();
   await reader.follow("key create").ends();
   const carol = keyIn(reader, "carol.key");
-  await approve("member set", ["PUBLIC_KEY", carol]);
+  await approve("member set PUBLIC_KEY", ["PUBLIC_KEY", carol]);
   await admit?.(carol);
   await reader.follow("account create carol").ends();
   await approve("asset create", ["ISSUER_KEY", keyIn(reader, "acme/admin.key")]);
@@ -122,13 +122,25 @@ test("four parties found and administer a ledger, replace a party and restore a 
   const elm = reader.follow("start --home elm");
   await elm.prints(/waiting until/);
   await reader.shell("cp elm/member.json elm.json").ends();
-  await reader.follow("plan elm-joins").ends();
+  const planJoin = () => reader.follow("plan elm-joins");
+  await reader.follow("plan elm-joins", [" --leaving delta.json", ""]).ends(/Add --leaving FILE/, 2);
+  await planJoin().ends(/is an admin.*is a member.*manages "delta"/, 2);
+  await reader.follow("key create acme-manager-2", ["acme-manager-2", "heir"]).ends();
+  const seconded = async (step: string, ...edits: readonly Edit[]) => {
+    await reader.follow(step, ...edits).ends(PENDING, 4);
+    const status = await reader.shell("npx x status --dir birch").ends();
+    const [command] = /(?:admins set --pending|grants approve --pending|member set) \w+/.exec(status) ?? [];
+    await reader.shell(`npx narses-ledger ${command} --dir birch`).ends();
+  };
+  await seconded("admins set --admin acme.json");
+  await seconded("member set DELTA_KEY", ["DELTA_KEY", keyIn(reader, "delta.json", "adminKey")]);
+  await reader.follow("grants plan elm-grants", ["HEIR_KEY", keyIn(reader, "heir.key")]).ends();
+  await seconded("grants approve elm-grants");
+  await planJoin().ends();
   const parties = [...staying, "elm"];
   await apply("elm-joins.json", "elm");
   await elm.prints(READY);
-  await reader.follow("admins set").ends(PENDING, 4);
-  const [command] = /admins set --pending \w+/.exec(await reader.shell("npx x status --dir birch").ends()) ?? [];
-  await reader.shell(`npx narses-ledger ${command} --dir birch`).ends();
+  await reader.shell("npx narses-ledger account list --dir acme --key delta/admin.key").ends(/ACCESS_DENIED/, 3);
 
   await as("elm", "snapshot save").ends();
   await reader.shell("npx narses-ledger stop --home cobalt; rm -r cobalt/data").ends();

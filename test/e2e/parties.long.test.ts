@@ -133,7 +133,8 @@ test.runIf(hasNamespaces)(
     await delta.replica?.kill();
     await elm.run(`member new home --host ${elm.host} --as 3 --cluster ${acme.send("home/cluster.json", elm)}`);
     const joining = elm.start("home");
-    await acme.run(`cluster plan plan.json --dir home --member ${elm.send("home/member.json", acme)}`);
+    const swap = `--member ${elm.send("home/member.json", acme)} --leaving ${delta.send("home/member.json", acme)}`;
+    await acme.run(`cluster plan plan.json --dir home ${swap} --keep-old-rights`);
     const copies = await Promise.all(
       [acme, birch, cobalt, elm].map(async (party) => {
         await party.run(`cluster sign ${acme.send("plan.json", party, "mine.json")} --home home`);

@@ -37,6 +37,11 @@ export interface Product {
     next: ClusterConfig,
     client?: AppClient,
   ) => Promise<readonly string[]>;
+  /**
+   * Returns a sentence for each right that the state machine gives to one of these keys, with the step that ends it.
+   * `cluster plan` replaces a party only once its keys have none.
+   */
+  readonly rightsOf?: (keys: readonly string[], client: AppClient) => Promise<readonly string[]>;
   /** Adds the program's own checks to `doctor --home`. The flags name the home, and the key of its replica. */
   readonly checkHome?: (
     flags: ClientFlags & { readonly dir: string },

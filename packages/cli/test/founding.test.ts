@@ -139,6 +139,26 @@ test("doctor does not blame the network when a listed cluster has not admitted a
   await site.expectOutput("doctor --home @c --timeout 60", 0, /ok +replica 1 .*once a plan admits it/);
 });
 
+test("a plan that replaces a party expels its keys, unless the planner says that it keeps them", async () => {
+  for (const home of ["c", "d"]) await site.ok(`member new @${home} --host 127.0.0.1:${await site.port()}`);
+  const members = `${BOTH} --member @c/member.json --member @d/member.json`;
+  const { fingerprint } = await site.ok(`init @all ${members} --clients listed`);
+  for (const home of ["a", "b", "c"]) {
+    await site.ok(`member join @${home} --cluster @all/cluster.json --fingerprint ${String(fingerprint)}`);
+    await site.start(home);
+  }
+  await site.ok(`member new @e --host 127.0.0.1:${await site.port()} --cluster @all/cluster.json --as 3`);
+  const keysOf = (...homes: string[]) =>
+    Promise.all(homes.map(async (home) => (await loadMember(site.path(`${home}/member.json`))).adminKey));
+  const plan = (file: string, flags: string) => `cluster plan @${file} --dir @a --member @e/member.json${flags}`;
+  await site.expectOutput(plan("plan.json", ""), 2, /takes over replica 3.*--leaving FILE/);
+  await site.expectOutput(plan("plan.json", " --leaving @a/member.json"), 2, /neither replaces nor removes/);
+  const expelling = await site.ok(plan("plan.json", " --leaving @d/member.json"));
+  expect(expelling).toHaveProperty("next.clientKeys", await keysOf("a", "b", "c", "e"));
+  const keeping = await site.ok(plan("other.json", " --keep-old-rights"));
+  expect(keeping).toHaveProperty("next.clientKeys", await keysOf("a", "b", "c", "d", "e"));
+});
+
 test("doctor judges the clock by most of the peers, and Node by the supported versions", () => {
   const ready = { epoch: 0, wallMs: 0, versions: { oldest: 1, latest: 1 }, unreached: [] };
   const levelOf = (...offsets: number[]) =>

@@ -45,12 +45,10 @@ test("sign refuses a plan with a malformed or shared address", async () => {
   await site.expectOutput(sign, 3, /of replica 1 is also that of replica 0/);
 });
 
-test("plan warns that an open cluster expels nobody", async () => {
-  await site.expectOutput(
-    `cluster plan @expel.plan --dir @old --expel ${guest}`,
-    0,
-    /an expelled key can still submit/,
-  );
+test("plan refuses to expel a key from a cluster that stays open unasked", async () => {
+  const plan = `cluster plan @expel.plan --dir @old --expel ${guest}`;
+  await site.expectOutput(plan, 2, /an expelled key could still submit/);
+  await site.ok(`${plan} --clients listed`);
 });
 
 test("sign finds the key where replica.json names it", async () => {

@@ -67,6 +67,10 @@ test("without further options, a founder cannot delete the keys of another, and 
   await acme.call("KV.Compact", { revision: 2 });
   expect((await birch.call("KV.Range", everything)).kvs).toHaveLength(2);
   expect(await doctorOnGrants(homes[1])).toBe("ok");
+
+  const leave = ["cluster", "plan", join(temporaryDirectory(), "plan.json"), "--dir", homes[0], "--replicas=1"];
+  const refused = await runHere(...leave, "--leaving", join(homes[1], "member.json"));
+  expect(refused).toMatchObject({ status: 2, stderr: expect.stringContaining('The grants of "birch" list its keys') });
 });
 
 test("a written grant replaces the prefix of its party, and a written right the first founder's", async () => {

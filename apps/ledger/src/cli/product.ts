@@ -30,5 +30,6 @@ export const PRODUCT: Product = {
   newClusters: { appVersion: RULES, parameters: { ...ALL_LEDGERS, ...NEW_LEDGERS } },
   reviewChange: ({ appVersion: from = 1 }, { appVersion: to = 1 }) =>
     Promise.resolve(from < 3 && to >= 3 ? THIRD_RULES : []),
+  rightsOf: async (keys, client) => (await import("./leaving.ts")).rightsOf(keys, client),
   examine: async (client) => (await import("./examine.ts")).examineLedger(client),
 };

@@ -1,5 +1,5 @@
 /** Makes a planner choose who may use a cluster that strangers on the network could reach. */
-import { invalidOption, type ClusterConfig } from "@narses/core";
+import { clientsChoiceOf, invalidOption, type ClusterConfig } from "@narses/core";
 import { addressesBeyondLoopback } from "@narses/host";
 import type { Goal } from "./next-config.ts";
 
@@ -19,5 +19,15 @@ export function requireAccessChoice(current: ClusterConfig, next: ClusterConfig,
     "clients",
     `anybody who reaches ${JSON.stringify(exposed)} could ${what} all data. To admit only known keys, add ` +
       `--clients listed, and --admit KEY for each client, gateway and mirror that is in use. To stay open, add ${keep}`,
+  );
+}
+
+/** @throws AdminError if an expelled key could go on submitting, unless the goal says that the cluster stays open. */
+export function refuseIdleExpulsion(next: ClusterConfig, { expel = [], clients }: Goal): void {
+  if (expel.length === 0 || clients === "open" || clientsChoiceOf(next) !== "open") return;
+  throw invalidOption(
+    "expel",
+    "an expelled key could still submit, because the cluster takes any key. To admit only the listed keys, add " +
+      "--clients listed. To stay open, add --clients open",
   );
 }

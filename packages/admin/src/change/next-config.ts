@@ -21,6 +21,10 @@ import { requireReplicas } from "./quorum-check.ts";
 export interface Goal {
   /** Replicas that join, or that replace the replica with the same id. They come from `createMember` or `loadMember`. */
   readonly members?: readonly (ReplicaInfo | MemberFile)[];
+  /** The member files of the parties whose replicas are replaced or removed. The plan expels their client keys. */
+  readonly leaving?: readonly MemberFile[];
+  /** Lets a party be replaced although it keeps its client keys, or its rights in the application. */
+  readonly keepOldRights?: boolean;
   /** Keeps only this many replicas, those with the lowest ids. */
   readonly replicas?: number;
   readonly f?: number;
@@ -47,6 +51,8 @@ export interface Goal {
 
 export const GOAL_FIELDS: readonly (keyof Goal)[] = [
   "members",
+  "leaving",
+  "keepOldRights",
   "replicas",
   "f",
   "addresses",
@@ -123,7 +129,8 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
   const unlisted = goal.expel?.find((key) => !current.clientKeys.includes(key));
   if (unlisted !== undefined) throw invalidOption("expel", `no admitted client has this key: ${unlisted}`);
   const replicas = members.map((one) => ({ ...one, addresses: goal.addresses?.[one.id] ?? one.addresses }));
-  const keys = [...current.clientKeys.filter((key) => !(goal.expel ?? []).includes(key)), ...(goal.admit ?? [])];
+  const expelled = [...(goal.expel ?? []), ...(goal.leaving ?? []).flatMap(clientKeysOf)];
+  const keys = [...current.clientKeys.filter((key) => !expelled.includes(key)), ...(goal.admit ?? [])];
   const { admins, ...rest } = { ...current, admins: goal.admins ?? current.admins };
   const reads = readsOf(currentReads, current.parameters.admitsByParty === true, goal);
   const clients = goal.clients === "application" ? "open" : (goal.clients ?? current.clients);

@@ -88,7 +88,7 @@ function cautionLines(current: ClusterConfig, next: ClusterConfig): readonly str
   if (!isLeaving) return [];
   const keepsClients = next.clients === "listed" && current.clientKeys.every((key) => next.clientKeys.includes(key));
   return [
-    "note: a party that leaves keeps its rights within the application, and a new party gets none",
+    "note: a plan changes no rights within the application, so a new party gets none from it",
     ...(keepsClients
       ? ["note: this step expels no client key, so the clients of the party that leaves can still submit"]
       : []),

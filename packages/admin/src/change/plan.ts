@@ -1,6 +1,6 @@
 /** Plans the steps that lead to a goal. */
 import { configDigestOf, configTextOf, withExpiry, withPredecessor, type AppClient, type Epochs } from "@narses/client";
-import { clientsChoiceOf, invalidOption, type ClusterConfig, type Notice } from "@narses/core";
+import { invalidOption, type ClusterConfig, type Notice } from "@narses/core";
 import { parseCluster, trialOf } from "@narses/host";
 import { bringsReplica, noticesOf } from "../cluster/notices.ts";
 import { reportsOf } from "../cluster/replica-report.ts";
@@ -8,7 +8,8 @@ import { refuseUnknown, taskOf, type ChangeOptions } from "../options.ts";
 import { historyOf, type Difference } from "../upgrade/differences.ts";
 import { withUpgrade } from "../upgrade/goal.ts";
 import { observedWarnings, statedWarnings } from "../upgrade/warnings.ts";
-import { requireAccessChoice } from "./access-choice.ts";
+import { refuseIdleExpulsion, requireAccessChoice } from "./access-choice.ts";
+import { requireLeaving, type RightsOf } from "./leaving.ts";
 import { refuseOldPrograms } from "./program-check.ts";
 import { GOAL_FIELDS, nextConfig, type Goal } from "./next-config.ts";
 import { openSteps, refuseInvalidSteps } from "./open-steps.ts";
@@ -35,6 +36,12 @@ function stepsAlong(
   }) as [PlanStep, ...PlanStep[]];
 }
 
+interface PlanOptions extends ChangeOptions {
+  readonly lifetimeMs?: number | "never" | undefined;
+  /** Asks the application about each party in `leaving`. The plan is refused while one still has a right there. */
+  readonly rightsOf?: RightsOf | undefined;
+}
+
 interface Planned {
   readonly plan: Plan;
   readonly quorum: QuorumCheck;
@@ -54,12 +61,8 @@ interface Planned {
  * @example
  * const { plan } = await planChange(client, { upgrade: true });
  */
-export async function planChange(
-  client: AppClient,
-  goal: Goal,
-  options: ChangeOptions & { readonly lifetimeMs?: number | "never" | undefined } = {},
-): Promise<Planned> {
-  const { signal, report } = taskOf(options, ["lifetimeMs"]);
+export async function planChange(client: AppClient, goal: Goal, options: PlanOptions = {}): Promise<Planned> {
+  const { signal, report } = taskOf(options, ["lifetimeMs", "rightsOf"]);
   refuseUnknown(goal, GOAL_FIELDS);
   const { without = [], lifetimeMs = DEFAULT_LIFETIME_MS } = options;
   if (lifetimeMs !== "never" && !(Number.isSafeInteger(lifetimeMs) && lifetimeMs > 0))
@@ -69,7 +72,8 @@ export async function planChange(
   const { cluster } = epochs.current;
   requireReplicas("without", without, cluster.replicas);
   const counted = reports.filter(({ replica }) => !without.includes(replica));
-  const { goal: whole, kept } = withUpgrade(historyOf(epochs), goal);
+  const history = historyOf(epochs);
+  const { goal: whole, kept } = withUpgrade(history, goal);
   const last = nextConfig(cluster, whole);
   parseCluster(JSON.parse(configTextOf(last)), "the next configuration");
   const route = routeTo(cluster, last, checkQuorum(reports, cluster, cluster, without).missing);
@@ -77,6 +81,8 @@ export async function planChange(
   const steps = openSteps(plan, epochs);
   refuseInvalidSteps(epochs, steps);
   requireAccessChoice(cluster, last, goal);
+  refuseIdleExpulsion(last, goal);
+  await requireLeaving(history, last, goal, options.rightsOf);
   for (const step of steps) refuseOldPrograms(counted, step);
   if ((whole.app ?? whole.appVersion) !== undefined) {
     const { appVersion = 1 } = last;
@@ -84,8 +90,6 @@ export async function planChange(
     if (lacking === undefined) report("note", `all replicas have version ${appVersion} of the state machine`);
     else report("warning", lacking);
   }
-  if (goal.expel !== undefined && clientsChoiceOf(last) === "open")
-    report("warning", 'an expelled key can still submit, because the cluster takes any key; set clients to "listed"');
   const notices = bringsReplica(cluster, last) ? noticesOf(reports, cluster) : [];
   const quorum = checkQuorum(reports, cluster, plan[0].next, without);
   const warnings = steps.flatMap((step) => [...statedWarnings(step), ...observedWarnings(step, counted)]);

@@ -1,7 +1,8 @@
 /** `cluster plan` writes the steps that lead to the configuration which the options describe. */
 import { existsSync } from "node:fs";
+import type { AppClient } from "@narses/client";
 import { rulesFolderOf, type ReplicaInfo } from "@narses/core";
-import { loadMember, type MemberFile } from "@narses/host";
+import { clientKeysOf, loadMember, type MemberFile } from "@narses/host";
 import {
   approvalsOfSteps,
   bringsReplica,
@@ -29,8 +30,9 @@ import { pair, settingsOf } from "../parameter-settings.ts";
 import { adminOptions, replicaIn, withClient } from "../administration.ts";
 import { rivalLines, warnedText, withOwnWarnings } from "./warnings.ts";
 
-export interface PlanningFlags extends Omit<Goal, "admins" | "app">, ClientFlags, AppFlags {
+export interface PlanningFlags extends Omit<Goal, "admins" | "app" | "leaving">, ClientFlags, AppFlags {
   readonly member?: readonly string[];
+  readonly leaving?: readonly string[];
   readonly address?: readonly string[];
   readonly set?: readonly string[];
   readonly admins?: string;
@@ -67,11 +69,13 @@ async function rulesOf(flags: PlanningFlags, product: Product): Promise<Goal["ap
   return flags.app !== undefined || rulesFolderOf(app) !== undefined ? app : undefined;
 }
 
-async function goalOf({ member = [], address = [], set = [], admins, ...same }: PlanningFlags): Promise<Goal> {
+async function goalOf(flags: PlanningFlags): Promise<Goal> {
+  const { member = [], leaving = [], address = [], set = [], admins, ...same } = flags;
   const moves = address.map((text) => pair("address", text));
   return {
     ...Object.fromEntries(Object.entries(same).filter(([name]) => GOAL_FIELDS.some((field) => field === name))),
     members: await Promise.all(member.map(readMember)),
+    leaving: await Promise.all(leaving.map((file) => loadMember(file))),
     addresses: Object.fromEntries(moves.map(([id, list]) => [replicaIn(id), list.split(",")])),
     parameters: settingsOf(set),
     admins: admins === undefined ? undefined : adminsOf(admins),
@@ -85,7 +89,7 @@ export async function plan(
   product: Product,
 ): Promise<undefined> {
   const { output, signal } = context;
-  const { name, newClusters = true } = product;
+  const { name, newClusters = true, rightsOf } = product;
   if (existsSync(file))
     throw new CommandError(
       "FILE_EXISTS",
@@ -101,10 +105,14 @@ export async function plan(
     upgrade: flags.upgrade === true && newClusters,
   };
   const opening = { ...EVERY_REPLICA, cluster: epochs.file, signal };
+  // The planner's connection may have a replica's key, which cannot ask the application.
+  const asSigner = <T>(use: (client: AppClient) => Promise<T>): Promise<T> =>
+    withClient(flags, { cluster: epochs.file, signal }, use);
   const planned = await withClient(flags, opening, async (client) => {
     const { warnings = [], ...made } = await planChange(client, goal, {
       ...adminOptions(context, flags),
       lifetimeMs: flags.expires,
+      rightsOf: rightsOf && ((party) => asSigner((signing) => rightsOf(clientKeysOf(party), signing))),
     });
     const rivals = waitingPlansIn(await reportsOf(client, signal), cluster).map(({ id }) => id);
     return {

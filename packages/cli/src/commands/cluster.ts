@@ -203,6 +203,12 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
       "member.json of a replica that joins, or that replaces the replica with the same id; may be repeated",
       list,
     )
+    .option(
+      "--leaving <FILE>",
+      "member.json of a party that is replaced or removed, whose client keys the plan expels; may be repeated",
+      list,
+    )
+    .option("--keep-old-rights", "replace a party although it keeps its client keys, or its rights in the application")
     .option("--replicas <N>", "keep only the first N replicas", integerOption(1, REPLICAS_MAX))
     .option("--f <F>", "number of faulty replicas to tolerate", integerOption(0, 85))
     .option("--address <N=ADDRESS>", "new address of replica N, as a multiaddr", list)

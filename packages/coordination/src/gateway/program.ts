@@ -28,6 +28,7 @@ import { changeReviewOf } from "./review-change.ts";
 import { reviewGrants } from "./review-grants.ts";
 import { gatewayFiles, gatewayHome, KEEP_BLOCKS, NEW_PARAMETERS } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
+import { rightsOf } from "./leaving.ts";
 
 /**
  * Returns all commands of a service's program, with its own ones behind those that start and stop it.
@@ -49,6 +50,7 @@ export function serviceCommands(service: Service, own: readonly Register[]): rea
           reviewGenesis: (cluster, party) => Promise.resolve(reviewGrants(cluster, party, terms)),
           reviewChange: changeReviewOf(service),
           checkHome: grantsCheckOf(terms),
+          rightsOf,
         }),
         newClusters: {
           parameters: NEW_PARAMETERS,
