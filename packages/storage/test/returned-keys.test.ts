@@ -2,7 +2,7 @@
 import { seqNum } from "@narses/core";
 import { expect, test } from "vitest";
 import { memoryStateStore, openStateStore, scrubPages } from "../src/index.ts";
-import { mayHaveReturnedKeys } from "../src/level/corrected-mark.ts";
+import { mayHaveReturnedKeys } from "../src/migrate/corrected-mark.ts";
 import { openLevel, type Level } from "../src/level/open.ts";
 import { hasher, hex, payload, temporaryDirectory, utf8 } from "./helpers.ts";
 import { newest, splitAll, transfer } from "./split-helpers.ts";

@@ -12,7 +12,7 @@ import { openRecentBlocks } from "../home/recent-blocks.ts";
 import { openSupervision } from "../home/supervision.ts";
 import { openFilesLimit, shareOpenFiles } from "../home/open-files.ts";
 import { evidenceDirectory } from "../telemetry/evidence-directory.ts";
-import { correctOldNotes } from "../home/views-of-0.6.ts";
+import { correctOldNotes } from "../migrate/views-of-0.6.ts";
 import { setVoteLogAside } from "../home/vote-log-aside.ts";
 import { readMark, refuseLostData, syncMarker, writeMark, type Voter } from "../home/voted-marker.ts";
 import { openRepairedStores } from "../repair/open-stores.ts";

@@ -13,7 +13,7 @@ import { makeSyncedDirectory, replaceFile } from "../files/durable.ts";
 import { joinPath } from "../files/file-system.ts";
 import { freeBytesOf } from "../files/free-bytes.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
-import { forgetCorrection } from "./corrected-mark.ts";
+import { forgetCorrection } from "../migrate/corrected-mark.ts";
 import { contentOf, damageIn, isLog, isTable, namesIn } from "./files.ts";
 import { Manifest } from "./manifest.ts";
 import { encodeLog, readLog } from "./log-file.ts";

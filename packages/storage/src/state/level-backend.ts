@@ -17,7 +17,7 @@ import { getU32, putU32 } from "../bytes.ts";
 import { joinPath } from "../files/file-system.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
 import { ScratchFile } from "../files/scratch-file.ts";
-import { markCorrected, mayHaveReturnedKeys } from "../level/corrected-mark.ts";
+import { markCorrected, mayHaveReturnedKeys } from "../migrate/corrected-mark.ts";
 import { openDatabase, pairOf, type Change, type Database, type KeyRange } from "../level/database.ts";
 import { namesIn } from "../level/files.ts";
 import type { DamageOptions } from "../level/guard.ts";

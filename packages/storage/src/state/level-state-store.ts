@@ -3,13 +3,13 @@ import { rmSync } from "node:fs";
 import type { NarsesError } from "@narses/core";
 import { attempt, joinPath } from "../files/file-system.ts";
 import { openCopy } from "../level/copy.ts";
-import { mayHaveReturnedKeys } from "../level/corrected-mark.ts";
+import { mayHaveReturnedKeys } from "../migrate/corrected-mark.ts";
 import { isLog, isTable, namesIn } from "../level/files.ts";
 import { isPageFile } from "../page-log/page-files.ts";
 import { openLevelBackend, type LevelBackendOptions } from "./level-backend.ts";
 import { openStateOver, type AuthenticatedState } from "./state-store.ts";
 import type { StateOptions } from "./options.ts";
-import { removeReturnedKeys } from "./returned-keys.ts";
+import { removeReturnedKeys } from "../migrate/returned-keys.ts";
 
 export interface StateStoreOptions extends StateOptions, LevelBackendOptions {}
 

@@ -5,8 +5,8 @@
 import { rmSync } from "node:fs";
 import { replaceFile } from "../files/durable.ts";
 import { attempt, joinPath } from "../files/file-system.ts";
-import { contentOf } from "./files.ts";
-import { manifestName } from "./manifest.ts";
+import { contentOf } from "../level/files.ts";
+import { manifestName } from "../level/manifest.ts";
 
 const MARK = "CORRECTED";
 

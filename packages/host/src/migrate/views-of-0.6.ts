@@ -12,8 +12,8 @@ import type { Epochs, Membership } from "@narses/client";
 import { highest, NarsesError, traitsOf, view as toView, type BlockStore, type Logger, type View } from "@narses/core";
 import { codecOf, viewNoted, type LogRecord, type Mark } from "@narses/runtime";
 import { openBlockStore, openVoteLog, voteLogName, type DataDirectory } from "@narses/storage";
-import { setVoteLogAside } from "./vote-log-aside.ts";
-import { writeMark, type Voter } from "./voted-marker.ts";
+import { setVoteLogAside } from "../home/vote-log-aside.ts";
+import { writeMark, type Voter } from "../home/voted-marker.ts";
 
 export interface OldNotes {
   readonly directory: DataDirectory;

@@ -3,18 +3,18 @@
  * a key may read as an older value, and a deleted key may be back or may still come back. The tree decides what stays.
  */
 import { bytesEqual } from "@narses/core";
-import { markCorrected } from "../level/corrected-mark.ts";
+import { markCorrected } from "./corrected-mark.ts";
 import { ALL_KEYS, type Database } from "../level/database.ts";
 import { liveTables } from "../level/manifest.ts";
 import type { PageId } from "../split/names.ts";
 import { NO_PAGE } from "../split/plain-page.ts";
-import { decodeAnchor } from "./anchor.ts";
-import type { PageBackend } from "./backend.ts";
-import { LevelBackend, openStateDatabase, withPageLog, type LevelBackendOptions } from "./level-backend.ts";
-import { decodeMeta } from "./meta.ts";
-import type { StateOptions } from "./options.ts";
-import { readState } from "./read-state.ts";
-import { wantedHashes } from "./wanted-pages.ts";
+import { decodeAnchor } from "../state/anchor.ts";
+import type { PageBackend } from "../state/backend.ts";
+import { LevelBackend, openStateDatabase, withPageLog, type LevelBackendOptions } from "../state/level-backend.ts";
+import { decodeMeta } from "../state/meta.ts";
+import type { StateOptions } from "../state/options.ts";
+import { readState } from "../state/read-state.ts";
+import { wantedHashes } from "../state/wanted-pages.ts";
 
 /**
  * After a full compaction, no older record of a key lies above a newer one. The records of a key may still be spread
