@@ -5,7 +5,7 @@ import { hasher } from "@narses/crypto";
 import { openStateStore, scrubPages } from "@narses/storage";
 import { expect, onTestFinished, test } from "vitest";
 import { Site } from "../../packages/cli/test/site.ts";
-import { openLevelBackend } from "../../packages/storage/src/state/level-backend.ts";
+import { LevelBackend, openStateDatabase } from "../../packages/storage/src/state/level-backend.ts";
 import { eventually } from "../support/wait.ts";
 import { rules } from "./rules.ts";
 
@@ -16,9 +16,9 @@ test("the sample split-pages-1 opens at its checkpoint, and reaches the same hea
   expect(spawnSync("tar", ["xzf", archive, "-C", site.root]).status).toBe(0);
   const directory = site.path("cluster/replica-0/data/state");
 
-  const backend = await openLevelBackend({ directory });
+  const backend = new LevelBackend(await openStateDatabase({ directory }));
   const undone: unknown[] = [];
-  for await (const [id] of backend.undoPages?.() ?? []) undone.push(typeof id);
+  for await (const [id] of backend.undoPages()) undone.push(typeof id);
   await backend.close();
   expect(undone).toContain("string");
   const state = await openStateStore({ directory, hasher });

@@ -3,14 +3,15 @@
  * with blocks that repeat the root of that checkpoint, and with the page log.
  */
 import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { hasher } from "@narses/crypto";
+import { dryStart, loadHome } from "@narses/host";
 import { openStateStore, scrubPages } from "@narses/storage";
 import { silentLogger, startReplica } from "narses";
 import { expect, onTestFinished, test } from "vitest";
-import { openLevelBackend } from "../../packages/storage/src/state/level-backend.ts";
+import { LevelBackend, openStateDatabase } from "../../packages/storage/src/state/level-backend.ts";
 import { reservePorts } from "../support/ports.ts";
 import { rules } from "./rules.ts";
 import { eventually } from "../support/wait.ts";
@@ -33,19 +34,45 @@ const SAMPLES = Object.entries({
 });
 
 async function undoPagesIn(directory: string): Promise<number> {
-  const backend = await openLevelBackend({ directory });
+  const backend = new LevelBackend(await openStateDatabase({ directory }));
   let count = 0;
-  for await (const _page of backend.undoPages?.() ?? []) count++;
+  for await (const _page of backend.undoPages()) count++;
   await backend.close();
   return count;
 }
 
-test.each(SAMPLES)("the sample %s opens at its checkpoint, and reaches the same head again", async (name, sample) => {
+function homeOf(name: string): string {
   const directory = temporaryDirectory();
   const archive = fileURLToPath(new URL(`${name}.tar.gz`, import.meta.url));
   expect(spawnSync("tar", ["xzf", archive, "-C", directory]).status).toBe(0);
-  const home = join(directory, "cluster/replica-0");
+  return join(directory, "cluster/replica-0");
+}
 
+test("without the room for the page log, a start and its dry run refuse, and a later start moves the state", async () => {
+  const [name, sample] = SAMPLES[0] ?? expect.unreachable();
+  const home = homeOf(name);
+  const pageFiles = () => readdirSync(join(home, "data/state")).filter((file) => file.endsWith(".pages"));
+  const listen = [`/ip4/127.0.0.1/tcp/${String((await reservePorts(1))[0])}`];
+  const reserve = (diskReserveBytes: number) =>
+    writeFileSync(join(home, "replica.json"), JSON.stringify({ replica: 0, listen, diskReserveBytes }));
+  const start = () => startReplica({ home, app: rules, logger: silentLogger });
+
+  reserve(2 ** 50);
+  const refusal = { code: "DISK_FAILED", data: { neededBytes: expect.any(Number), freeBytes: expect.any(Number) } };
+  await expect(dryStart(await loadHome(home), rules)).rejects.toMatchObject(refusal);
+  await expect(start()).rejects.toMatchObject(refusal);
+
+  reserve(0);
+  expect(await dryStart(await loadHome(home), rules)).toBeUndefined();
+  expect(pageFiles()).toEqual([]);
+  const replica = await start();
+  onTestFinished(() => replica.stop());
+  expect(pageFiles()).not.toEqual([]);
+  await eventually(() => expect(replica.status()).toMatchObject(sample));
+});
+
+test.each(SAMPLES)("the sample %s opens at its checkpoint, and reaches the same head again", async (name, sample) => {
+  const home = homeOf(name);
   expect(await undoPagesIn(join(home, "data/state"))).toBeGreaterThan(0);
   const state = await openStateStore({ directory: join(home, "data/state"), hasher });
   expect([state.bucketBits, state.durableSeq]).toEqual([20, 16]);

@@ -110,9 +110,9 @@ export async function ageCluster(directory: string, age: Age = {}): Promise<Epoc
   const [first] = homes;
   if (first === undefined) throw new RangeError(`${directory} holds no home of a replica`);
   const epochs = new Epochs(first.epochs.file);
-  const { stateBits: bucketBits, pageLog } = epochs.current.cluster.parameters;
+  const { stateBits: bucketBits } = epochs.current.cluster.parameters;
   const states = await Promise.all(
-    homes.map((home) => openStateStore({ directory: join(home.dataDirectory, "state"), hasher, bucketBits, pageLog })),
+    homes.map((home) => openStateStore({ directory: join(home.dataDirectory, "state"), hasher, bucketBits })),
   );
   let header: BlockHeader;
   try {

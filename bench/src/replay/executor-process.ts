@@ -52,8 +52,8 @@ const { parameters } = cluster;
 const logger = silentLogger;
 
 async function openStores(directory: string, cacheMib: number): Promise<Stores> {
-  const { stateBits: bucketBits, pageLog } = parameters;
-  const shape = { hasher, pageLog, cacheBytes: cacheMib * 2 ** 20, ...(bucketBits !== undefined && { bucketBits }) };
+  const { stateBits: bucketBits } = parameters;
+  const shape = { hasher, cacheBytes: cacheMib * 2 ** 20, ...(bucketBits !== undefined && { bucketBits }) };
   const state = await openStateStore({ ...shape, directory: join(directory, "state") });
   return { state, blocks: await openBlockStore({ directory: join(directory, "blocks"), codec }) };
 }

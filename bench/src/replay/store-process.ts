@@ -22,7 +22,7 @@ const VALUE_BYTES = 110;
 const SLOTS_PER_CHECKPOINT = 128;
 const FILLED_PER_SLOT = 2_000;
 
-const state = await openStateStore({ directory, hasher, pageLog: true });
+const state = await openStateStore({ directory, hasher });
 const value = Buffer.alloc(VALUE_BYTES, 1);
 const keyOf = (index: number): string => `a/${String(index).padStart(12, "0")}`;
 let seq = 0;

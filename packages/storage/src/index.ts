@@ -35,7 +35,13 @@ export {
   type MemoryState,
 } from "./state/state-store.ts";
 export type { StateOptions } from "./state/options.ts";
-export { openStateCopy, openStateStore, type StateStoreOptions } from "./state/level-state-store.ts";
+export {
+  openStateAsStored,
+  openStateCopy,
+  openStateStore,
+  requireRoomToOpen,
+  type StateStoreOptions,
+} from "./state/level-state-store.ts";
 export { CHECKPOINTS_IN_FLIGHT_MAX, CHECKPOINTS_KEPT, type StateCheckpoint } from "./state/checkpoint.ts";
 export {
   BUCKET_BITS_DEFAULT,

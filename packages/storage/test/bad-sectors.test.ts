@@ -28,7 +28,7 @@ vi.mock("node:fs", async (original) => {
 /** Stores a state, and spoils a sector in the middle of its largest file with this ending. */
 async function spoiled(ending: string, code = "EIO") {
   const directory = join(temporaryDirectory(), "state");
-  const open = () => openStateStore({ directory, hasher, pageLog: ending === ".pages" });
+  const open = () => openStateStore({ directory, hasher });
   const first = await open();
   for (let i = 0; i < 50; i++) first.put(`a/${i}`, randomBytes(5_000));
   await first.checkpoint(seqNum(1));

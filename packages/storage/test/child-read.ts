@@ -2,7 +2,7 @@
 import { promises, readFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { sha256 } from "@narses/crypto";
-import { openStateStore, scrubPages } from "../src/index.ts";
+import { openStateAsStored, scrubPages } from "../src/index.ts";
 
 const [directory = ".", fault] = process.argv.slice(2);
 // The loader of this script has already used the real temporary folder.
@@ -14,7 +14,7 @@ if (fault === "no-hard-links") {
 process.on("warning", ({ code, message }: NodeJS.ErrnoException) => {
   if (code?.startsWith("NARSES_")) process.stdout.write(`${code}: ${message}\n`);
 });
-const state = await openStateStore({ directory, hasher: { sha256 }, mustExist: true });
+const state = await openStateAsStored({ directory, hasher: { sha256 }, mustExist: true });
 for await (const _bytes of scrubPages(state));
 const mappings = readFileSync("/proc/self/maps", "utf8").split("\n");
 process.stdout.write(`${mappings.filter((line) => line.includes(directory)).length} mapped\n`);

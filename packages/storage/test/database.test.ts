@@ -6,8 +6,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { ALL_KEYS, openDatabase } from "../src/level/database.ts";
 import { encodeLog } from "../src/level/log-file.ts";
 import { manifestName } from "../src/level/manifest.ts";
-import { openLevelBackend } from "../src/state/level-backend.ts";
-import { expectCode, payload, temporaryDirectory, utf8 } from "./helpers.ts";
+import { expectCode, openLevelBackend, payload, temporaryDirectory, utf8 } from "./helpers.ts";
 
 test("no snapshot or iterator of LevelDB is open during a write, however long a reader takes", async () => {
   const attached = vi.spyOn(ClassicLevel.prototype, "attachResource");

@@ -8,6 +8,9 @@ import { NarsesError, digest, seqNum, type Block, type Digest, type ErrorCode, t
 import { sha256 } from "@narses/crypto";
 import { expect, onTestFinished } from "vitest";
 import type { BlockCodec } from "../src/index.ts";
+import type { PageBackend } from "../src/state/backend.ts";
+import type { PageId } from "../src/split/names.ts";
+import { LevelBackend, openStateDatabase, withPageLog, type LevelBackendOptions } from "../src/state/level-backend.ts";
 
 export const hasher: Hasher = { sha256 };
 
@@ -23,6 +26,11 @@ export function copyOfFiles(directory: string): string {
   const copy = join(temporaryDirectory(), "copy");
   cpSync(directory, copy, { recursive: true });
   return copy;
+}
+
+/** Opens the page log over LevelDB, without a state store on top. */
+export async function openLevelBackend(options: LevelBackendOptions): Promise<PageBackend<PageId>> {
+  return withPageLog(new LevelBackend(await openStateDatabase(options)), options);
 }
 
 export async function failure(body: () => unknown): Promise<NarsesError> {

@@ -1,19 +1,18 @@
-/** A large state keeps its changed pages within a bound, and gives its disk space back when it shrinks. */
+/** A large state keeps its changed pages and its tables within bounds. */
 import { randomBytes } from "node:crypto";
-import { readdirSync, statSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { NULL_DIGEST, seqNum, type Digest } from "@narses/core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { scrubPages, stageAllPages, type AuthenticatedState } from "../src/index.ts";
+import type { AuthenticatedState } from "../src/index.ts";
 import { liveTables } from "../src/level/manifest.ts";
 import { TableSet } from "../src/level/table-set.ts";
 import { openDatabase } from "../src/level/database.ts";
 import { LevelGuard } from "../src/level/guard.ts";
-import { openLevelBackend } from "../src/state/level-backend.ts";
 import { openStateOver } from "../src/state/state-store.ts";
 import { HashTree } from "../src/state/tree.ts";
-import { copyOfFiles, hasher, startChild, temporaryDirectory } from "./helpers.ts";
-import { eventually } from "../../../test/support/wait.ts";
+import { hasher, openLevelBackend, startChild, temporaryDirectory } from "./helpers.ts";
+import { oldState } from "./old-state.ts";
 
 const MIB = 1 << 20;
 const OPTIONS = { hasher, bucketBits: 12, cacheBytes: MIB };
@@ -25,11 +24,10 @@ async function open(directory: string): Promise<AuthenticatedState> {
   return state;
 }
 
-/** Writes the keys below `count` as execution does, in slots of ten. A size of 0 deletes them. */
+/** Writes the keys below `count` as execution does, in slots of ten. */
 async function write(state: AuthenticatedState, count: number, valueBytes: number): Promise<void> {
   for (let i = 0; i < count; i++) {
-    if (valueBytes === 0) state.delete(`a/${i}`);
-    else state.put(`a/${i}`, randomBytes(valueBytes));
+    state.put(`a/${i}`, randomBytes(valueBytes));
     if (i % 10 === 9) await state.writeEarly?.();
   }
 }
@@ -76,21 +74,12 @@ describe("pages that are written early", () => {
     expect(writes).toHaveBeenCalledOnce();
   });
 
-  test("are undone by a restart, even if that restart is interrupted", async () => {
+  test("are forgotten by a restart", async () => {
     const { directory, root } = await withEarlyWrites();
-    const backend = await openLevelBackend({ directory });
-    const copies: string[] = [];
-    const store = backend.write.bind(backend);
-    backend.write = async (batch) => {
-      await store(batch);
-      copies.push(copyOfFiles(directory));
-    };
-    await (await openStateOver(OPTIONS, backend)).close();
-    expect(copies.length).toBeGreaterThan(1);
-    for (const copy of copies) await expectDurable(await open(copy), root);
+    await expectDurable(await open(directory), root);
   });
 
-  test("are undone when a fetched state that shares the durable pages is installed", async () => {
+  test("are forgotten when a fetched state that shares the durable pages is installed", async () => {
     const state = await open(temporaryDirectory());
     await write(state, 500, 3_000);
     const stateRoot = await state.checkpoint(seqNum(1));
@@ -102,40 +91,6 @@ describe("pages that are written early", () => {
     await staging.install(tree, { ...roots, seq: seqNum(9), timestampMs: 0, stateRoot }, seqNum(1));
     await expectDurable(state, stateRoot);
   });
-
-  test("leave nothing behind in a state that a repair has emptied", async () => {
-    const { directory } = await withEarlyWrites();
-    await stageAllPages(directory);
-    const backend = await openLevelBackend({ directory });
-    onTestFinished(() => backend.close());
-    const left: unknown[] = [];
-    for await (const [bucket] of backend.undoPages?.() ?? []) left.push(bucket);
-    expect(left).toEqual([]);
-  });
-});
-
-const bytesIn = (directory: string): number =>
-  readdirSync(directory).reduce(
-    (sum, name) => sum + (statSync(join(directory, name), { throwIfNoEntry: false })?.size ?? 0),
-    0,
-  );
-
-test("the disk space of deleted keys comes back, while a held checkpoint can still read them", async () => {
-  const directory = temporaryDirectory();
-  const state = await open(directory);
-  await write(state, 600, 50_000);
-  await state.checkpoint(seqNum(1));
-  const checkpoints = state.checkpoints.slice(-1);
-  checkpoints[0]?.hold();
-  expect(bytesIn(directory)).toBeGreaterThan(28 * MIB);
-  await write(state, 600, 0);
-  state.put("a/stays", Uint8Array.of(1));
-  for (const seq of [2, 3, 4]) await state.checkpoint(seqNum(seq));
-  await eventually(() => expect(bytesIn(directory)).toBeLessThan(MIB));
-  let heldBytes = 0;
-  for await (const bytes of scrubPages({ checkpoints, bucketBits: OPTIONS.bucketBits })) heldBytes += bytes;
-  expect(heldBytes).toBeGreaterThan(600 * 50_000);
-  for await (const bytes of scrubPages(state)) expect(bytes).toBeGreaterThan(0);
 });
 
 test("tables that fall due together are verified again at a bounded rate", async () => {
@@ -168,11 +123,8 @@ test("tables that fall due together are verified again at a bounded rate", async
 test.runIf(process.platform === "linux")(
   "the tables of a large state stay unmapped, also without a temporary folder, or the process warns",
   async () => {
-    const directory = temporaryDirectory();
-    const first = await open(directory);
-    await write(first, 1_000, 50_000);
-    await first.checkpoint(seqNum(1));
-    await first.close();
+    // Without the page log, 50 MB of values are enough for large tables.
+    const { directory } = await oldState(1_000);
     expect(await startChild("child-read.ts", {}, directory).line()).toBe("0 mapped");
     expect(await startChild("child-read.ts", {}, directory, "no-tmp").line()).toBe("0 mapped");
     const warning = await startChild("child-read.ts", {}, directory, "no-hard-links").line();

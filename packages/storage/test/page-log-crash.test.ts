@@ -46,22 +46,16 @@ async function install(state: AuthenticatedState, seq: number, roots: Map<number
   await staging.install(tree, { ...digests, seq: seqNum(seq), timestampMs: 0, stateRoot }, seqNum(0));
 }
 
-/** Release 0.6 wrote undo pages into the page log, and a state that has crashed with them must still open. */
-const EARLY_WRITES = ["spills", "undo pages"] as const;
-type EarlyWrites = (typeof EARLY_WRITES)[number];
-
-/** One state that begins without the page log, and then has early writes, cleaning and an install. */
+/** One state that has early writes, cleaning and an install. It begins with large pages in its database. */
 class Scene {
   readonly tables = emptyTables();
   readonly roots = new Map<number, string>();
   readonly files: MemoryFileSystem;
   readonly #fault: (operation: string) => string | undefined;
-  readonly #earlyWrites: EarlyWrites;
   acknowledged = 1;
   cleaningSteps = new Set<unknown>();
 
-  constructor(earlyWrites: EarlyWrites, fault: (operation: string) => string | undefined) {
-    this.#earlyWrites = earlyWrites;
+  constructor(fault: (operation: string) => string | undefined) {
     this.#fault = fault;
     this.files = new MemoryFileSystem({
       fault: (kind, path) =>
@@ -74,11 +68,10 @@ class Scene {
     for (let key = 0; key < KEYS; key++) old.put(`a/${key}`, payload(key, 300));
     this.roots.set(1, await old.checkpoint(seqNum(1)));
     const database = databaseOf(this.tables, (write) => {
-      if (write.staged === undefined && write.growth === 0) this.cleaningSteps.add(write);
+      if (write.staged === undefined) this.cleaningSteps.add(write);
       if (this.#fault("database") !== undefined) throw Object.assign(new RangeError("full"), { code: "DISK_FAILED" });
     });
     const log = await logOver(database, this.files);
-    if (this.#earlyWrites === "undo pages") Object.assign(log, { dropSpilled: undefined });
     const state = await openStateOver(OPTIONS, log);
     try {
       for (let seq = 2; seq <= 14; seq++) {
@@ -122,38 +115,32 @@ async function readAll(state: Parameters<typeof scrubPages>[0]): Promise<void> {
   expect(bytes).toBeGreaterThan(0);
 }
 
-test.each(EARLY_WRITES)(
-  "with %s, a power cut that loses, tears or keeps unsynced data loses no checkpoint",
-  async (early) => {
-    const checks: (() => Promise<void>)[] = [];
-    const kinds = new Set<string>();
-    let tosses = 0;
-    const scene: Scene = new Scene(early, (operation) => {
-      kinds.add(operation);
-      for (const survives of [() => false, () => true, () => ++tosses % 3 > 0]) checks.push(scene.cut(survives));
-      return undefined;
-    });
-    await scene.play();
-    expect([...kinds].sort()).toEqual(["database", "open", "sync", "sync-directory", "unlink", "write"]);
-    expect(scene.cleaningSteps.size).toBeGreaterThan(2);
-    for (const check of checks) await check();
-  },
-);
+test("a power cut that loses, tears or keeps unsynced data loses no checkpoint", async () => {
+  const checks: (() => Promise<void>)[] = [];
+  const kinds = new Set<string>();
+  let tosses = 0;
+  const scene: Scene = new Scene((operation) => {
+    kinds.add(operation);
+    for (const survives of [() => false, () => true, () => ++tosses % 3 > 0]) checks.push(scene.cut(survives));
+    return undefined;
+  });
+  await scene.play();
+  expect([...kinds].sort()).toEqual(["database", "open", "sync", "sync-directory", "unlink", "write"]);
+  expect(scene.cleaningSteps.size).toBeGreaterThan(2);
+  for (const check of checks) await check();
+});
 
-test.each(EARLY_WRITES)(
-  "with %s, a full disk at any operation ends all writing and loses no checkpoint",
-  async (early) => {
-    let total = 0;
-    await new Scene(early, () => void total++).play();
-    for (let failing = 1; failing <= total; failing++) {
-      let operations = 0;
-      const scene = new Scene(early, () => (++operations === failing ? "ENOSPC" : undefined));
-      await scene.play().catch((error: unknown) => expect(error).toMatchObject({ code: "DISK_FAILED" }));
-      expect(operations).toBe(failing);
-      await scene.cut(() => failing % 2 === 0)();
-    }
-  },
-);
+test("a full disk at any operation ends all writing and loses no checkpoint", async () => {
+  let total = 0;
+  await new Scene(() => void total++).play();
+  for (let failing = 1; failing <= total; failing++) {
+    let operations = 0;
+    const scene = new Scene(() => (++operations === failing ? "ENOSPC" : undefined));
+    await scene.play().catch((error: unknown) => expect(error).toMatchObject({ code: "DISK_FAILED" }));
+    expect(operations).toBe(failing);
+    await scene.cut(() => failing % 2 === 0)();
+  }
+});
 
 test("a snapshot that is taken during a step of cleaning keeps the files that the step fills", async () => {
   const page = (id: number) => payload(id, 800).with(0, 0);
@@ -176,7 +163,7 @@ test.each([
   { bytes: 300_000, readsPerTurn: 2 },
 ])("a snapshot yields after $readsPerTurn pages of $bytes bytes", async ({ bytes, readsPerTurn }) => {
   const log = await logOver(databaseOf(emptyTables()), new MemoryFileSystem());
-  await log.write({ pages: new Map([[0, payload(1, bytes)]]), growth: 0 });
+  await log.write({ pages: new Map([[0, payload(1, bytes)]]) });
   const snapshot = log.snapshot();
   const loop = { hasTurned: false };
   setImmediate(() => (loop.hasTurned = true));

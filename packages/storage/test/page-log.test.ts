@@ -1,4 +1,4 @@
-/** Tests the page log with LevelDB and real files: disk space, old directories, short writes and damage. */
+/** Tests the page log with LevelDB and real files: disk space, short writes and damage. */
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync, writevSync } from "node:fs";
 import type * as Fs from "node:fs";
@@ -22,7 +22,7 @@ const MIB = 1 << 20;
 const VALUE_BYTES = 20_000;
 
 async function open(directory: string, more: object = {}): Promise<AuthenticatedState> {
-  const state = await openStateStore({ directory, hasher, cacheBytes: MIB, pageLog: true, ...more });
+  const state = await openStateStore({ directory, hasher, cacheBytes: MIB, ...more });
   onTestFinished(() => state.close());
   return state;
 }
@@ -51,14 +51,14 @@ const filesIn = (directory: string, ending = /\.pages$/): string[] =>
 const bytesOf = (paths: string[]): number =>
   paths.reduce((sum, path) => sum + (statSync(path, { throwIfNoEntry: false })?.size ?? 0), 0);
 
-test("short writes are completed, and the directory opens without the option", async () => {
+test("short writes are completed", async () => {
   const directory = temporaryDirectory();
   const state = await open(directory);
   await write(state, 100);
   await state.close();
   expect(writevSync).toHaveBeenCalled();
   expect(bytesOf(filesIn(directory, /\.(?:ldb|log)$/))).toBeLessThan(MIB / 4);
-  expect(await scrubbed(await open(directory, { pageLog: false }))).toBeGreaterThan(100 * VALUE_BYTES);
+  expect(await scrubbed(await open(directory))).toBeGreaterThan(100 * VALUE_BYTES);
 });
 
 test("the space of deleted keys comes back, but not while a checkpoint is held", async () => {
@@ -153,21 +153,6 @@ test("many restarts leave few files", async () => {
   expect(filesIn(directory).length).toBeLessThan(4);
 });
 
-test("an old directory stays as it is until the switch, and then moves its pages while it is idle", async () => {
-  const directory = temporaryDirectory();
-  const old = await open(directory, { pageLog: false });
-  await write(old, 600);
-  await old.close();
-  expect(filesIn(directory)).toEqual([]);
-  const state = await open(directory);
-  const live = await scrubbed(state);
-  expect(await checkpoint(state)).toBe(old.root());
-  await eventually(() => expect(bytesOf(filesIn(directory))).toBe(live));
-  for (let i = 0; i < 3; i++) await checkpoint(state);
-  await eventually(() => expect(bytesOf(filesIn(directory, /\.(?:ldb|log)$/))).toBeLessThan(MIB));
-  expect(await scrubbed(state)).toBe(live);
-});
-
 test("the first record that an earlier release reads makes it refuse the format", async () => {
   const directory = temporaryDirectory();
   const state = await open(directory);
@@ -177,7 +162,7 @@ test("the first record that an earlier release reads makes it refuse the format"
   const install = plain(await db.get(Uint8Array.of(0x69))) ?? expect.unreachable();
   await db.close();
   await expectCode("DATA_VERSION", () => decodeAnchor(install, directory));
-  expect((await open(directory, { pageLog: false })).durableSeq).toBe(1);
+  expect((await open(directory)).durableSeq).toBe(1);
 });
 
 const DAMAGES = Object.entries({

@@ -1,7 +1,7 @@
 /** A state in which LevelDB has brought deleted keys back opens, and is corrected. */
 import { seqNum } from "@narses/core";
 import { expect, test } from "vitest";
-import { memoryStateStore, openStateStore, scrubPages } from "../src/index.ts";
+import { memoryStateStore, openStateAsStored, openStateStore, scrubPages } from "../src/index.ts";
 import { mayHaveReturnedKeys } from "../src/migrate/corrected-mark.ts";
 import { openLevel, type Level } from "../src/level/open.ts";
 import { hasher, hex, payload, temporaryDirectory, utf8 } from "./helpers.ts";
@@ -20,7 +20,7 @@ const keysIn = async (directory: string) => (await entriesIn(directory)).map(([k
 
 test.each([true, false])("deleted pages, subpages and undo pages are removed again (page log: %s)", async (pageLog) => {
   const directory = temporaryDirectory();
-  const open = () => openStateStore({ directory, hasher, bucketBits: 6, pageLog });
+  const open = () => (pageLog ? openStateStore : openStateAsStored)({ directory, hasher, bucketBits: 6 });
   const first = await open();
   splitAll(first, 256);
   for (let i = 0; i < 600; i++) first.put(`a/${i}`, payload(i, i % 2 === 0 ? 900 : 60));

@@ -1,13 +1,12 @@
 /** Compares the snapshots of the state's backend with copies of a plain map, while pages change and move. */
 import { expect, onTestFinished, test } from "vitest";
 import type { BackendSnapshot } from "../src/state/backend.ts";
-import { openLevelBackend } from "../src/state/level-backend.ts";
-import { temporaryDirectory } from "./helpers.ts";
+import { openLevelBackend, temporaryDirectory } from "./helpers.ts";
 
 const BUCKETS = 120;
 const SIZES = [0, 40, 20_000, 60_000];
 
-test.each([true, false])("each snapshot keeps its pages until it is closed (page log: %s)", async (pageLog) => {
+test("each snapshot keeps its pages until it is closed", async () => {
   let seed = 1;
   const below = (limit: number) => {
     seed = (seed * 48_271) % 2_147_483_647;
@@ -15,7 +14,7 @@ test.each([true, false])("each snapshot keeps its pages until it is closed (page
   };
   // So little space makes the page log clean all the time.
   const space = { spareBytes: () => 8 << 20, reserveBytes: 8 << 20 };
-  const backend = await openLevelBackend({ directory: temporaryDirectory(), pageLog, ...space });
+  const backend = await openLevelBackend({ directory: temporaryDirectory(), ...space });
   onTestFinished(() => backend.close());
   const live = new Map<number, Buffer>();
   const open: { snapshot: BackendSnapshot; pages: typeof live }[] = [];

@@ -7,6 +7,7 @@ import {
   createSnapshotFile,
   memoryStateStore,
   openSnapshotFile,
+  openStateAsStored,
   openStateStore,
   scrubPages,
   stageAllPages,
@@ -117,7 +118,7 @@ describe("a state from before the rule", () => {
   });
 
   test("reports the bytes that a split must rewrite, so that a plan can check the disks", async () => {
-    const state = await openStateStore({ ...OPTIONS, directory: temporaryDirectory(), pageLog: true });
+    const state = await openStateStore({ ...OPTIONS, directory: temporaryDirectory() });
     onTestFinished(() => state.close());
     state.put(VICTIM, MIB);
     await state.checkpoint(seqNum(1));
@@ -263,10 +264,10 @@ test("the scrub finds a damaged subpage", async () => {
   });
 });
 
-test.each([false, true])("with pageLog %s, a repair keeps the subpages and fetches nothing", async (pageLog) => {
+test.each([false, true])("a repair keeps the subpages and fetches nothing (page log: %s)", async (pageLog) => {
   const source = await clogged();
-  const options = { ...OPTIONS, directory: temporaryDirectory(), pageLog };
-  const first = await openStateStore(options);
+  const options = { ...OPTIONS, directory: temporaryDirectory() };
+  const first = await (pageLog ? openStateStore : openStateAsStored)(options);
   await transfer(newest(source), first);
   await first.close();
   await stageAllPages(options.directory);

@@ -11,9 +11,8 @@ import {
   type AuthenticatedState,
   type MemoryState,
 } from "../src/index.ts";
-import { openLevelBackend } from "../src/state/level-backend.ts";
 import { openStateOver } from "../src/state/state-store.ts";
-import { hasher, hex, temporaryDirectory, utf8 } from "./helpers.ts";
+import { hasher, hex, openLevelBackend, temporaryDirectory, utf8 } from "./helpers.ts";
 
 const KEYS = [
   "a",

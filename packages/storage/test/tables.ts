@@ -11,7 +11,7 @@ export const emptyTables = () => ({
   staged: new Map<PageId, Uint8Array>(),
   undo: new Map<PageId, Uint8Array>(),
 });
-type Tables = ReturnType<typeof emptyTables>;
+export type Tables = ReturnType<typeof emptyTables>;
 
 function store<Key>(table: Map<Key, Uint8Array>, key: Key, value: Uint8Array | undefined): void {
   if (value === undefined) table.delete(key);
@@ -39,7 +39,7 @@ export function databaseOf(
     },
     async write(write) {
       around(write);
-      for (const [bucket, read] of write.undo ?? []) store(tables.undo, bucket, read?.());
+      for (const bucket of write.undone ?? []) tables.undo.delete(bucket);
       for (const [bucket, page] of write.pages ?? []) store(tables.pages, bucket, page.length > 0 ? page : undefined);
       for (const [parent, hashes] of write.leaves ?? []) store(tables.leaves, parent, hashes);
       for (const [bucket, page] of write.staged ?? []) store(tables.staged, bucket, page);

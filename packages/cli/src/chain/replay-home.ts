@@ -4,7 +4,7 @@ import { NarsesError, originOf, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { loadHomeFiles } from "@narses/host";
 import { verifyChain } from "@narses/mirror";
-import { openStateStore } from "@narses/storage";
+import { openStateAsStored } from "@narses/storage";
 import type { CommandContext } from "../context.ts";
 import { storedChain } from "./source.ts";
 
@@ -19,7 +19,7 @@ export async function replayHome(
   snapshot: string | undefined,
 ): Promise<void> {
   const { epochs, dataDirectory } = await loadHomeFiles(home);
-  const state = await openStateStore({ directory: join(dataDirectory, "state"), hasher, mustExist: true });
+  const state = await openStateAsStored({ directory: join(dataDirectory, "state"), hasher, mustExist: true });
   const { durableSeq } = state;
   await state.close();
   const { blocks, parent, pruned } = await storedChain(dataDirectory, epochs.file);

@@ -174,8 +174,7 @@ export async function restoreHome(home: string, file: string, options: SnapshotO
   });
   try {
     refuseUsed(files, directory);
-    const { pageLog } = files.cluster.parameters;
-    return { as: "genesis", origin, ...(await restoreGenesis(directory, file, origin, { ...options, pageLog })) };
+    return { as: "genesis", origin, ...(await restoreGenesis(directory, file, origin, options)) };
   } finally {
     await directory.release();
   }

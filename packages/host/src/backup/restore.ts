@@ -86,12 +86,7 @@ export async function restoreMember(home: string, file: string, options: Snapsho
       refuseUsed(files, directory);
       directory.markVotesLost();
       keepLinks(files); // The snapshot may come from an epoch that the home did not know.
-      const stateOptions = {
-        directory: directory.state,
-        hasher,
-        bucketBits: cluster.parameters.stateBits,
-        pageLog: cluster.parameters.pageLog,
-      };
+      const stateOptions = { directory: directory.state, hasher, bucketBits: cluster.parameters.stateBits };
       const state = await openAfterCrash(directory.state, () => openStateStore(stateOptions));
       try {
         await stagePages(await state.stage(), snapshot.pages(options));

@@ -42,10 +42,10 @@ export async function restoreGenesis(
   directory: Pick<DataDirectory, "state" | "clusterId">,
   file: string,
   origin: Origin,
-  { onProgress, signal, pageLog }: SnapshotOptions & { readonly pageLog?: boolean | undefined },
+  { onProgress, signal }: SnapshotOptions,
 ): Promise<RestoredGenesis> {
   const snapshot = await openSnapshotFile(file);
-  const stateOptions = { directory: directory.state, hasher, bucketBits: origin.bits, pageLog };
+  const stateOptions = { directory: directory.state, hasher, bucketBits: origin.bits };
   const state = await openAfterCrash(directory.state, () => openStateStore(stateOptions));
   try {
     refuseOther(file, snapshot.clusterId, origin);

@@ -27,7 +27,7 @@ import {
 import { hasher } from "@narses/crypto";
 import {
   openBlockStore,
-  openStateStore,
+  openStateAsStored,
   tableEntries,
   voteLogName,
   type AuthenticatedState,
@@ -183,7 +183,7 @@ export async function stoppedSource(home: string): Promise<StoppedSource> {
     throw new NarsesError("UNAVAILABLE", message, { home });
   }
   const stable = await stableOf(dataDirectory, epochs);
-  const state = await openStateStore({ directory: join(dataDirectory, "state"), hasher, mustExist: true });
+  const state = await openStateAsStored({ directory: join(dataDirectory, "state"), hasher, mustExist: true });
   try {
     const [checkpoint] = state.checkpoints;
     const isStable = stable !== undefined && stable.proof.length > 0 && checkpoint?.seq === stable.seq;

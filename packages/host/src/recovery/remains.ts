@@ -18,7 +18,7 @@ import {
 import { hasher } from "@narses/crypto";
 import {
   openBlockStore,
-  openStateStore,
+  openStateAsStored,
   salvageFiles,
   tableEntries,
   treeOf,
@@ -223,7 +223,7 @@ export async function ofSurvivor(home: HomeFiles, epochs: Epochs, salvage: Salva
   };
   const codec = codecOf(epochs);
   const blocks = await opened("blocks", (directory) => openBlockStore({ directory, codec, mustExist: true }));
-  const store = await opened("state", (directory) => openStateStore({ directory, hasher, mustExist: true }));
+  const store = await opened("state", (directory) => openStateAsStored({ directory, hasher, mustExist: true }));
   if ((log ?? blocks ?? store) === undefined) {
     throw new NarsesError(
       "CONFIG_INVALID",

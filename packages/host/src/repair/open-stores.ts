@@ -13,6 +13,7 @@ import {
   memoryStateStore,
   openAfterCrash,
   openBlockStore,
+  openStateAsStored,
   openStateStore,
   salvageBlocks,
   salvageFiles,
@@ -101,16 +102,15 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
   const onTorn = ({ data: { path } }: NarsesError): void =>
     logger.warn({}, `the last write to ${String(path)} is incomplete, as after a power cut, and was dropped`);
   try {
-    const { stateBits: bucketBits, pageLog } = cluster.parameters;
     const stateOptions = {
       ...shared,
       directory: directory.state,
       hasher,
-      bucketBits,
+      bucketBits: cluster.parameters.stateBits,
       cacheBytes,
-      pageLog,
       spareBytes: options.spareBytes,
       reserveBytes: options.reserveBytes,
+      onMigration: (text: string) => logger.info({}, text),
     };
     const state = await openAfterCrash(directory.state, () => openStateStore(stateOptions), onTorn);
     resources.defer(() => state.close());
@@ -156,7 +156,7 @@ async function repairBlocks(options: StoresOptions, cause: NarsesError): Promise
 async function isWhole(directory: string): Promise<boolean> {
   let state: AuthenticatedState | undefined;
   try {
-    state = await openStateStore({ directory, hasher });
+    state = await openStateAsStored({ directory, hasher });
     for await (const _bytes of scrubPages(state));
     return !state.fresh;
   } catch (error) {

@@ -9,8 +9,9 @@ import {
   memoryBlockStore,
   memoryStateStore,
   openBlockStore,
-  openStateStore,
+  openStateAsStored,
   peekAtDataDirectory,
+  requireRoomToOpen,
 } from "@narses/storage";
 import { checkFileAccess, userOf } from "../home/file-access.ts";
 import { isMember, type ReplicaHome } from "../home/home.ts";
@@ -35,7 +36,7 @@ async function checkStores(
   const resources = new AsyncDisposableStack();
   try {
     const stored = existsSync(statePath)
-      ? resources.adopt(await openStateStore({ ...shape, directory: statePath }), (store) => store.close())
+      ? resources.adopt(await openStateAsStored({ ...shape, directory: statePath }), (store) => store.close())
       : undefined;
     const state = stored?.fresh === false ? stored : await memoryStateStore(shape);
     const blocks =
@@ -49,6 +50,11 @@ async function checkStores(
   } finally {
     await closeAll(resources, logger);
   }
+}
+
+async function checkRoom({ dataDirectory, diskReserveBytes }: ReplicaHome): Promise<void> {
+  const directory = join(dataDirectory, "state");
+  if (existsSync(directory)) await requireRoomToOpen({ directory, hasher, reserveBytes: diskReserveBytes });
 }
 
 async function checkVotes({ dataDirectory, epochs }: ReplicaHome): Promise<void> {
@@ -81,6 +87,7 @@ export async function dryStart(home: ReplicaHome, app: StateMachine = ANY_APP): 
   if (isRunning || (initialized && !isMember(home))) return mark?.damage;
   try {
     await checkStores(home, app, initialized);
+    await checkRoom(home);
     if (initialized && view >= start.firstView) await checkVotes(home);
   } catch (error) {
     // The replica runs in a container, whose processes this one cannot see.

@@ -69,12 +69,13 @@ async function openState(
 ): Promise<AuthenticatedState> {
   if (cacheBytes !== undefined && !(Number.isSafeInteger(cacheBytes) && cacheBytes >= CACHE_BYTES_MIN))
     throw new TypeError(`follow: \`cacheBytes\` must be an integer of at least ${CACHE_BYTES_MIN}, got ${cacheBytes}`);
-  const { stateBits: bucketBits, pageLog } = client.epochs.current.cluster.parameters;
+  const { stateBits: bucketBits } = client.epochs.current.cluster.parameters;
   const layout = { hasher, cacheBytes, bucketBits };
   if (dir === undefined) return memoryStateStore(layout);
   const onEmptied = (what: string): void =>
     logger.warn({ directory: dir }, `${what}; the mirror rebuilds its state from the cluster`);
-  return openStateCopy({ ...layout, directory: dir, pageLog }, onEmptied, damage);
+  const onMigration = (text: string): void => logger.info({ directory: dir }, text);
+  return openStateCopy({ ...layout, directory: dir, onMigration }, onEmptied, damage);
 }
 
 /** Resolves when the mirror is up to date. The mirror owns the client, which is closed even if the start fails. */

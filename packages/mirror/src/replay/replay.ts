@@ -96,7 +96,7 @@ async function newStateIn(directory: string, layout: StateOptions): Promise<Auth
   mkdirSync(directory, { recursive: true });
   if (readdirSync(directory).length > 0)
     throw new NarsesError("DATA_DIR_FOREIGN", `${directory} is not empty; pass an empty \`dir\``, { path: directory });
-  return openStateStore({ ...layout, directory, pageLog: true });
+  return openStateStore({ ...layout, directory });
 }
 
 /**

@@ -117,6 +117,7 @@ export class ProcessBackend implements PageBackend<PageId> {
       directory: "/state",
       openFilesMax: 2,
       sizes,
+      takesSpills: false,
       yieldToEventLoop: () => Promise.resolve(),
     });
   }

@@ -10,7 +10,7 @@ import type { PageId } from "../split/names.ts";
 import { NO_PAGE } from "../split/plain-page.ts";
 import { decodeAnchor } from "../state/anchor.ts";
 import type { PageBackend } from "../state/backend.ts";
-import { LevelBackend, openStateDatabase, withPageLog, type LevelBackendOptions } from "../state/level-backend.ts";
+import { inStoredFormat, LevelBackend, openStateDatabase, type LevelBackendOptions } from "../state/level-backend.ts";
 import { decodeMeta } from "../state/meta.ts";
 import type { StateOptions } from "../state/options.ts";
 import { readState } from "../state/read-state.ts";
@@ -50,8 +50,8 @@ export async function removeReturnedKeys(options: StateOptions & LevelBackendOpt
   const database = await openStateDatabase(options);
   await settle(database).catch((error: unknown) => database.close().then(() => Promise.reject(error)));
   const stored = new LevelBackend(database);
-  // This neither switches the page log on nor lets it clean. A pointer that has come back may lead to a removed file.
-  const backend = await withPageLog(stored, { ...options, pageLog: false, spareBytes: () => -Infinity }, true);
+  // The page log must not clean yet. A pointer that has come back may lead to a removed file.
+  const backend = await inStoredFormat(stored, { ...options, spareBytes: () => -Infinity }, true);
   try {
     await dropFinishedInstall(backend);
     const { tree, fresh } = await readState(options, backend);

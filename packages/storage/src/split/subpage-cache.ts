@@ -3,19 +3,17 @@
  * they are used at least once between two calls of `age`.
  */
 import { HELD_ENTRY_BYTES, ownBytes } from "@narses/core";
-import { HASH_BYTES } from "../state/page.ts";
 import type { SubpageName } from "./names.ts";
 import { NO_PAGE } from "./plain-page.ts";
 
-/** A changed subpage has a second array, for its stored hash. */
+/** A changed subpage also has an object that describes it. */
 const CHANGED_BYTES = HELD_ENTRY_BYTES + 256;
-const NO_HASH = new Uint8Array(HASH_BYTES);
 
-export interface ChangedSubpage {
+interface ChangedSubpage {
   /** It has no bytes if the subpage was removed. */
   readonly page: Uint8Array;
-  /** The hash of the version that was written last. It is zero if there is none. */
-  readonly storedHash: Uint8Array;
+  /** True if an earlier write has stored a subpage of this name. */
+  readonly isStored: boolean;
 }
 
 /** Reads a stored subpage, and verifies it. */
@@ -50,8 +48,6 @@ export class SubpageCache {
   #young = new Generation();
   #old = new Generation();
   #dirtyBytes = 0;
-  /** The bytes by which the subpages have grown since the last write. */
-  #growth = 0;
 
   constructor(read: ReadSubpage) {
     this.#read = read;
@@ -78,24 +74,21 @@ export class SubpageCache {
   take(name: SubpageName, hash: Uint8Array): Uint8Array {
     const page =
       this.#changed.get(name)?.page ?? this.#young.take(name) ?? this.#old.take(name) ?? this.#read(name, hash);
-    this.#growth -= page.length;
-    this.#change(name, NO_PAGE, hash);
+    this.#change(name, { page: NO_PAGE, isStored: true });
     return page;
   }
 
   /** Adds a subpage to the state. An earlier one of this name must have been taken. */
   put(name: SubpageName, page: Uint8Array): void {
-    this.#growth += page.length;
-    this.#change(name, page, NO_HASH);
+    this.#change(name, { page, isStored: false });
   }
 
   /** Returns what the next write must store, and counts those subpages as unchanged from now on. */
-  freeze(): { readonly changed: ReadonlyMap<SubpageName, ChangedSubpage>; readonly growth: number } {
-    const frozen = { changed: this.#changed, growth: this.#growth };
+  freeze(): ReadonlyMap<SubpageName, ChangedSubpage> {
+    const frozen = this.#changed;
     for (const [name, { page }] of this.#changed) if (page.length > 0) this.#young.add(name, page);
     this.#changed = new Map();
     this.#dirtyBytes = 0;
-    this.#growth = 0;
     return frozen;
   }
 
@@ -105,16 +98,17 @@ export class SubpageCache {
     this.#young = new Generation();
   }
 
-  #change(name: SubpageName, page: Uint8Array, hash: Uint8Array): void {
+  #change(name: SubpageName, change: ChangedSubpage): void {
+    const { page } = change;
     const earlier = this.#changed.get(name);
-    const storedHash = earlier?.storedHash ?? (hash === NO_HASH ? hash : hash.slice());
+    const { isStored } = earlier ?? change;
     if (earlier !== undefined) this.#dirtyBytes -= CHANGED_BYTES + earlier.page.length;
     // A subpage that comes and goes between two writes, as a large reply does, never reaches the disk.
-    if (page.length === 0 && storedHash === NO_HASH) {
+    if (page.length === 0 && !isStored) {
       this.#changed.delete(name);
       return;
     }
-    this.#changed.set(name, { page, storedHash });
+    this.#changed.set(name, { page, isStored });
     this.#dirtyBytes += CHANGED_BYTES + page.length;
   }
 }

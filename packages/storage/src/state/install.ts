@@ -11,7 +11,7 @@ import { decodeAnchor } from "./anchor.ts";
 import type { PageBackend } from "./backend.ts";
 import { encodeMeta } from "./meta.ts";
 import { FAN_OUT_BITS, HashTree, leafHash } from "./tree.ts";
-import { undoEarlyWrites } from "./undo.ts";
+import { undoEarlyWrites } from "../migrate/undo-pages.ts";
 
 /** The approximate size of one batch of moved pages. */
 const BATCH_BYTES = 4 << 20;

@@ -4,15 +4,15 @@
  * - "h" ‖ u32: sixteen leaf hashes
  * - "p" ‖ u32: a page
  * - "q" ‖ u32: a staged page
- * - "u" ‖ u32: an undo page
+ * - "u" ‖ u32: an undo page, which is only read and deleted
  *
- * A subpage has the letter of its kind, followed by the bytes of its name. With the page log, a large page of any
- * of these three kinds is stored as a pointer.
+ * A subpage has the letter of its kind, followed by the bytes of its name. The page log stores a pointer
+ * instead of a large page of any of these three kinds.
  *
  * Keys that begin with "k/" are an index of release 0.1. They are neither read nor written.
  */
 import { setImmediate as turn } from "node:timers/promises";
-import { fromHex, STATE_BITS_MAX, toHex, type NarsesError } from "@narses/core";
+import { fromHex, toHex, type NarsesError } from "@narses/core";
 import { getU32, putU32 } from "../bytes.ts";
 import { joinPath } from "../files/file-system.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
@@ -23,10 +23,9 @@ import { namesIn } from "../level/files.ts";
 import type { DamageOptions } from "../level/guard.ts";
 import { isMarked } from "../page-log/mark.ts";
 import { isPageFile } from "../page-log/page-files.ts";
-import { openPageLog, type PointerDatabase } from "../page-log/page-log.ts";
+import { openPageLog, type PageLogBackend, type PointerDatabase } from "../page-log/page-log.ts";
 import type { PageId } from "../split/names.ts";
 import type { BackendSnapshot, PageBackend, RecordKind, StateWrite, StoredSizes } from "./backend.ts";
-import { Reclaimer } from "./reclaimer.ts";
 import { ReplacedPages } from "./replaced-pages.ts";
 
 const RECORDS: Readonly<Record<RecordKind, Uint8Array>> = {
@@ -38,19 +37,16 @@ const LEAVES = 0x68;
 const PAGE = 0x70;
 const STAGED = 0x71;
 const UNDO = 0x75;
+const AREAS: Readonly<Record<PageRange["area"], number>> = { live: PAGE, staged: STAGED, undo: UNDO };
 const OPEN_FILES = 1_000;
 const WRITE_BUFFER_BYTES = 8 << 20;
-/** A compaction makes one system call for each block that it reads or writes. A read of a page takes a whole block. */
-const TABLE_BLOCK_BYTES = 16 << 10;
-const POINTER_BLOCK_BYTES = 4 << 10;
+const TABLE_BLOCK_BYTES = 4 << 10;
 /** Reads of a snapshot are synchronous, which is much cheaper. They yield to the event loop after this long. */
 const READ_MS_PER_TURN = 2;
 /** The page files get this share of the open files. */
 const PAGE_FILES_SHARE = 1 / 4;
 /** The approximate size of one batch of pages that {@link stageAllPages} moves. */
 const MOVED_BYTES = 4 << 20;
-/** A compaction takes this many buckets at a time, because closing the database waits for it. */
-const COMPACTED_BUCKETS = 1 << 13;
 
 function numbered(kind: number, index: number): Uint8Array {
   const key = new Uint8Array(5);
@@ -74,22 +70,28 @@ const rangeOf = (kind: number): KeyRange => ({
   lte: numbered(kind, 0xffff_ffff),
 });
 
+/** Neighbouring pages of the database, including both ends. Without an end, it reaches as far as its area. */
+export interface PageRange {
+  readonly area: "live" | "staged" | "undo";
+  readonly first?: PageId | undefined;
+  readonly last?: PageId | undefined;
+}
+
+function keysOf({ area, first = 0, last }: PageRange): KeyRange {
+  const kind = AREAS[area];
+  return { gte: keyOf(kind, first), lte: last === undefined ? rangeOf(kind).lte : keyOf(kind, last) };
+}
+
 export class LevelBackend implements PointerDatabase {
   readonly name: string;
   readonly #db: Database;
-  readonly #reclaimer: Reclaimer;
   readonly #replaced: ReplacedPages;
-  #isClosing = false;
   #yieldedMs = 0;
 
   constructor(db: Database) {
     this.name = db.directory;
     this.#db = db;
     this.#replaced = new ReplacedPages(() => new ScratchFile(joinPath(db.directory, "replaced-pages.tmp")));
-    this.#reclaimer = new Reclaimer({
-      diskBytes: () => db.bytesBetween(numbered(PAGE, 0), rangeOf(UNDO).lte),
-      compact: () => this.#compact(),
-    });
   }
 
   sizes(): StoredSizes {
@@ -134,14 +136,12 @@ export class LevelBackend implements PointerDatabase {
     return this.#db.get(keyOf(PAGE, id));
   }
 
-  async write(write: StateWrite<PageId>, isKeptAbove?: (id: PageId) => boolean): Promise<void> {
-    const growth = write.growth ?? -this.#freedByMove(write);
-    await this.#db.write(this.#changes(write, isKeptAbove));
-    this.#reclaimer.grew(growth);
+  write(write: StateWrite<PageId>, isKeptAbove?: (id: PageId) => boolean): Promise<void> {
+    return this.#db.write(this.#changes(write, isKeptAbove));
   }
 
   *#changes(write: StateWrite<PageId>, isKeptAbove?: (id: PageId) => boolean): Generator<Change> {
-    for (const [id, read] of write.undo ?? []) yield [keyOf(UNDO, id), read?.()];
+    for (const id of write.undone ?? []) yield [keyOf(UNDO, id), undefined];
     for (const [id, page] of write.pages ?? []) {
       if (isKeptAbove?.(id) !== true) this.#replaced.keep(id, () => this.page(id));
       yield [keyOf(PAGE, id), page.length === 0 ? undefined : page];
@@ -151,26 +151,19 @@ export class LevelBackend implements PointerDatabase {
     for (const [kind, value] of write.records ?? []) yield [RECORDS[kind], value];
   }
 
-  /** A staged page that is moved into place leaves its staged copy and the replaced page behind. */
-  #freedByMove({ pages, staged }: StateWrite<PageId>): number {
-    let bytes = 0;
-    for (const [id, page] of pages ?? [])
-      if (staged?.has(id) === true) bytes += page.length + (this.page(id)?.length ?? 0);
-    return bytes;
+  /** Returns about how much of the disk these pages take, with their outdated versions and after compression. */
+  diskBytesOf(range: PageRange): Promise<number> {
+    const { gte, lte } = keysOf(range);
+    return this.#db.bytesBetween(gte, lte);
   }
 
-  async #compact(): Promise<void> {
-    for (const kind of [UNDO, STAGED, PAGE]) {
-      for (let bucket = 0; bucket < 2 ** STATE_BITS_MAX && !this.#isClosing; bucket += COMPACTED_BUCKETS) {
-        const range = { gte: numbered(kind, bucket), lte: numbered(kind, bucket + COMPACTED_BUCKETS) };
-        if ((await this.#db.bytesBetween(range.gte, range.lte)) > 0) await this.#db.compact(range);
-      }
-    }
+  /** Frees the space of the outdated versions of these pages. */
+  compact(range: PageRange): Promise<void> {
+    return this.#db.compact(keysOf(range));
   }
 
   snapshot(): BackendSnapshot<PageId> {
     const snapshot = this.#replaced.open();
-    this.#reclaimer.check();
     return {
       page: async (id) => {
         const page = this.#replaced.page(snapshot, id, () => this.page(id));
@@ -184,9 +177,7 @@ export class LevelBackend implements PointerDatabase {
   }
 
   async close(): Promise<void> {
-    this.#isClosing = true;
     this.#replaced.closeAll();
-    await this.#reclaimer.stop();
     await this.#db.close();
   }
 }
@@ -198,24 +189,18 @@ export interface LevelBackendOptions extends DamageOptions {
   readonly mustExist?: boolean;
   /** The approximate number of files that the database keeps open. The default is 1,000. */
   readonly openFilesMax?: number;
-  /** Keeps large pages in files beside the database. A directory that has begun to do so always continues. */
-  readonly pageLog?: boolean | undefined;
   /** Returns the free bytes beyond the reserve. The fewer there are, the less garbage the page log keeps. */
   readonly spareBytes?: (() => number) | undefined;
   /** The reserve of the disk. Cleaning uses it only when no spare bytes are left. The default is 0. */
   readonly reserveBytes?: number | undefined;
 }
 
-const hasPageLog = ({ pageLog, directory }: LevelBackendOptions): boolean =>
-  pageLog === true || namesIn(directory).some(isPageFile);
-
 export async function openStateDatabase(options: LevelBackendOptions): Promise<Database> {
   const { directory, mustExist, onDamage, openFilesMax = OPEN_FILES } = options;
-  const hasPointers = hasPageLog(options);
   const settings = {
     writeBufferSize: WRITE_BUFFER_BYTES,
-    blockSize: hasPointers ? POINTER_BLOCK_BYTES : TABLE_BLOCK_BYTES,
-    maxOpenFiles: hasPointers ? Math.floor((1 - PAGE_FILES_SHARE) * openFilesMax) : openFilesMax,
+    blockSize: TABLE_BLOCK_BYTES,
+    maxOpenFiles: Math.floor((1 - PAGE_FILES_SHARE) * openFilesMax),
   };
   const isCorrect = !mayHaveReturnedKeys(directory);
   const database = await openDatabase(directory, { settings, mustExist, onDamage });
@@ -228,19 +213,13 @@ export async function openStateDatabase(options: LevelBackendOptions): Promise<D
   return database;
 }
 
-/** Puts the page log in front of the database, if the state has one. If that fails, the database is closed. */
-export async function withPageLog(
+/** Puts the page log in front of the database. If that fails, the database is closed. */
+export function withPageLog(
   database: LevelBackend,
   options: LevelBackendOptions,
   mayLackFiles = false,
-): Promise<PageBackend<PageId>> {
+): Promise<PageLogBackend> {
   const { directory, spareBytes, reserveBytes, openFilesMax = OPEN_FILES } = options;
-  try {
-    if (!hasPageLog(options) && !isMarked(await database.record("install"))) return database;
-  } catch (error) {
-    await database.close();
-    throw error;
-  }
   return openPageLog(database, {
     files: nodeFileSystem,
     directory,
@@ -252,8 +231,19 @@ export async function withPageLog(
   });
 }
 
-export async function openLevelBackend(options: LevelBackendOptions): Promise<PageBackend<PageId>> {
-  return withPageLog(new LevelBackend(await openStateDatabase(options)), options);
+/** Works like {@link withPageLog}, but leaves a database without the page log as it is, also when it is written. */
+export async function inStoredFormat(
+  database: LevelBackend,
+  options: LevelBackendOptions,
+  mayLackFiles = false,
+): Promise<PageBackend<PageId>> {
+  try {
+    if (!namesIn(options.directory).some(isPageFile) && !isMarked(await database.record("install"))) return database;
+  } catch (error) {
+    await database.close();
+    throw error;
+  }
+  return withPageLog(database, options, mayLackFiles);
 }
 
 /**

@@ -11,7 +11,7 @@ import { finishInstall } from "./install.ts";
 import { decodeMeta } from "./meta.ts";
 import { BUCKET_BITS_DEFAULT, BUCKET_BITS_MAX, BUCKET_BITS_MIN } from "./page.ts";
 import { HashTree } from "./tree.ts";
-import { undoEarlyWrites } from "./undo.ts";
+import { undoEarlyWrites } from "../migrate/undo-pages.ts";
 import type { StateOptions } from "./options.ts";
 
 export interface Opened {

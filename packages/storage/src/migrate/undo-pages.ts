@@ -1,13 +1,13 @@
 /**
- * Takes back the pages that were written ahead of a checkpoint which never came. Such a write keeps each page that it
- * replaces as an undo page, in the same atomic batch. The next checkpoint deletes the undo pages in its own batch.
+ * Takes back the pages that were written ahead of a checkpoint which never came. In a stored state, such a page may
+ * have replaced the checkpoint's own, which is then kept as an undo page. Nothing writes undo pages any more.
  */
 import { bytesEqual, type Hasher } from "@narses/core";
 import { isValueName, type PageId } from "../split/names.ts";
 import { NO_PAGE } from "../split/plain-page.ts";
-import type { PageBackend } from "./backend.ts";
-import { leafHash, type TreeNodes } from "./tree.ts";
-import { wantedHashes } from "./wanted-pages.ts";
+import type { PageBackend } from "../state/backend.ts";
+import { leafHash, type TreeNodes } from "../state/tree.ts";
+import { wantedHashes } from "../state/wanted-pages.ts";
 
 /** The approximate size of one batch of restored pages. */
 const BATCH_BYTES = 4 << 20;
@@ -22,7 +22,7 @@ export async function undoEarlyWrites(hasher: Hasher, backend: PageBackend<PageI
   const wantedHash = wantedHashes(hasher, durable, (id) => pages.get(id) ?? backend.page(id));
   // A page is restored before those below it. Large values need a pass of their own, because their names sort first.
   for (const ofValues of [false, true]) {
-    let undo = new Map<PageId, undefined>();
+    let undone = new Set<PageId>();
     let bytes = 0;
     for await (const [id, page] of backend.undoPages?.() ?? []) {
       if (isValueName(id) !== ofValues) continue;
@@ -30,15 +30,15 @@ export async function undoEarlyWrites(hasher: Hasher, backend: PageBackend<PageI
       const wanted = wantedHash(id);
       if (wanted === "none") pages.set(id, NO_PAGE);
       else if (wanted !== "unknown" && bytesEqual(leafHash(hasher, page), wanted)) pages.set(id, page);
-      undo.set(id, undefined);
+      undone.add(id);
       bytes += page.length;
-      if (bytes < BATCH_BYTES && undo.size < BATCH_PAGES) continue;
-      await backend.write({ pages, undo });
+      if (bytes < BATCH_BYTES && undone.size < BATCH_PAGES) continue;
+      await backend.write({ pages, undone });
       pages = new Map();
-      undo = new Map();
+      undone = new Set();
       bytes = 0;
     }
-    if (undo.size > 0) await backend.write({ pages, undo });
+    if (undone.size > 0) await backend.write({ pages, undone });
     pages = new Map();
   }
 }
