@@ -5,7 +5,7 @@ import { requireRoom, shortagesOf } from "../src/change/room-check.ts";
 import type { ReplicaReport } from "../src/cluster/replica-report.ts";
 
 const MIB = 1 << 20;
-const config = (more: object) => ({ parameters: { checkpointInterval: 128, pageLog: true, ...more } }) as ClusterConfig;
+const config = (more: object) => ({ parameters: { checkpointInterval: 128, ...more } }) as ClusterConfig;
 const SPLIT = { current: config({}), next: config({ pageSplitBytes: 8_192 }) };
 const QUORUM = { voting: [0, 1, 2, 3], staying: [0, 1, 2, 3], missing: [], needed: 3 };
 
@@ -32,4 +32,5 @@ test("small disks only cause a warning if no page is known to need a split", () 
 
 test("a step that rewrites nothing needs no room", () => {
   expect(shortagesOf({ current: SPLIT.next, next: SPLIT.next }, reports([9, 9, 9, 9]))).toEqual([]);
+  expect(shortagesOf({ current: config({}), next: config({ pageLog: true }) }, reports([9, 9, 9, 9]))).toEqual([]);
 });

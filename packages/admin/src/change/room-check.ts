@@ -31,11 +31,10 @@ function shortageOf({ current, next }: Step, { replica, status }: ReplicaReport)
   const liveBytes = Math.max(1, stateBytes - garbageBytes);
   const { pageSplitBytes = 0, checkpointInterval } = next.parameters;
   const splits = pageSplitBytes > 0 && !isSwitchedOn(current.parameters, "pageSplitBytes");
-  const moves = isSwitchedOn(next.parameters, "pageLog") && !isSwitchedOn(current.parameters, "pageLog");
-  if (!splits && !moves) return undefined;
+  if (!splits) return undefined;
   const sweptShare = (intervals: number): number =>
-    splits ? Math.min(1, (intervals * checkpointInterval * pageSplitBytes ** 2 * SWEPT_SHARE) / liveBytes) : 0;
-  const advisedBytes = (sweptShare(INTERVALS.advised) + (moves ? 1 : CLEANING_SHARE)) * liveBytes;
+    Math.min(1, (intervals * checkpointInterval * pageSplitBytes ** 2 * SWEPT_SHARE) / liveBytes);
+  const advisedBytes = (sweptShare(INTERVALS.advised) + CLEANING_SHARE) * liveBytes;
   const roomBytes = status.spareBytes + garbageBytes;
   if (roomBytes >= advisedBytes) return undefined;
   const text =

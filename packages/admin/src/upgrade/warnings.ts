@@ -37,8 +37,6 @@ function* stated(step: Step): Generator<string> {
       "WORK_EXCEEDED. Measure your largest ones on the test bench, and set a higher workMax if they need it";
   if (turnsOn(step, "idempotencyMs"))
     yield "an idempotency key that `narses serve` took before the switch holds only at that gateway";
-  if (turnsOn(step, "pageLog"))
-    yield "each replica and mirror needs free space of twice its state, plus what three checkpoint intervals write";
   if (turnsOn(step, "pageSplitBytes"))
     yield "each of the next blocks splits the large pages in about 1 MiB of the state, and `status` shows how far " +
       "that is. pageSplitBytes cannot be switched off again";
