@@ -183,9 +183,8 @@ export function settingSections(): readonly Section[] {
 export const allLimits = (): readonly Bound[] =>
   PACKAGES.flatMap((name) => sourcesOf(at(`${name}/src`)).flatMap(constants));
 
-const profileRow = ({ name, since, absent, without = "" }: Switch): readonly string[] => [
+const switchRow = ({ name, absent, without = "" }: Switch): readonly string[] => [
   `\`${name}\``,
-  since,
   readable(String(absent)),
   without,
 ];
@@ -194,12 +193,12 @@ export const settingsPage = (): string =>
   page(
     "Settings",
     "This page lists the tunable parameters. [Configuration](configuration.md) describes the files that hold them.",
-    "## Profiles",
-    "A profile is a named set of switches that `init` turns on. The defaults on this page are those of the current profile.\n" +
+    "## Switches",
+    "`init` turns on the switches in this table. The defaults on this page are those that a new cluster gets.\n" +
       "A cluster keeps the switches with which it was created, until a plan [adopts later ones](../operate/upgrades.md).",
     table(
-      ["switch", "first profile with it", "value if the file omits it", "what happens without it"],
-      SWITCHES.filter(({ current }) => current !== undefined).map(profileRow),
+      ["switch", "value if the file omits it", "what happens without it"],
+      SWITCHES.filter(({ current }) => current !== undefined).map(switchRow),
     ),
     "The ledger and the services add their own settings. A new service gets its newest rules, and a new ledger gets\n" +
       "[the rules that its options choose](../applications/ledger-administration.md#upgrade-the-rules).",

@@ -9,7 +9,7 @@ import {
   quorums,
   replicaId,
   SIGNATURE_SUITE,
-  switchesOf,
+  todaysSwitches,
   toHex,
   type ClusterConfig,
   type EngineName,
@@ -71,7 +71,7 @@ export interface HomesOptions {
   readonly listen: readonly number[];
 }
 
-/** Creates one home for each port in `listen`, under the current profile. */
+/** Creates one home for each port in `listen`, with today's rules. */
 export async function makeHomes({ engine, parameters = {}, listen }: HomesOptions): Promise<Homes> {
   const n = listen.length;
   const root = await mkdtemp(join(tmpdir(), "narses-e2e-"));
@@ -97,7 +97,7 @@ export async function makeHomes({ engine, parameters = {}, listen }: HomesOption
     replicas: keys.map((key, id) => ({ id: replicaId(id), ...key, addresses: [loopback(listen[id])] })),
     clients: "open",
     clientKeys: [],
-    parameters: { ...defaultParameters(quorums(n), engine), ...switchesOf("current", engine), ...parameters },
+    parameters: { ...defaultParameters(quorums(n), engine), ...todaysSwitches(engine), ...parameters },
     genesis: null,
   };
   for (const [id, home] of homes.entries()) {

@@ -1,6 +1,6 @@
-/** Takes the clusters that releases 0.2 and 0.3 stored to the current profile with one plan, while clients write. */
+/** Takes the clusters that releases 0.2 and 0.3 stored to today's rules with one plan, while clients write. */
 import { join } from "node:path";
-import { switchesOf, toHex, type ClusterConfig } from "@narses/core";
+import { todaysSwitches, toHex, type ClusterConfig } from "@narses/core";
 import { namedTestKey } from "@narses/crypto";
 import { connect } from "narses";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
@@ -97,7 +97,7 @@ test.each([
     ledger.submit({ ...payment, idempotencyKey: `load-${index}` }),
   );
   expect(warnings).toMatch(/pending .*freeze.* bob/);
-  const { orderedKeys: _, ...switches } = switchesOf("current");
+  const { orderedKeys: _, ...switches } = todaysSwitches();
   expect(config).toMatchObject({ appVersion: 6, parameters: { ...switches, checkpointRoots: true } });
   expect((await ledger.ask({ type: "approvals" })).result).toMatchObject({ rules: 6, pending: [] });
   const balance = (Number(stored) - writes / 100).toFixed(2);
@@ -111,7 +111,7 @@ test("a Raft cluster of release 0.2 keeps every key, and the version of its own 
   const client = await raft.client();
   const keyOf = (index: number) => `load-${String(index).padStart(6, "0")}`;
   const { writes, config } = await raft.upgrade((index) => client.submit({ key: keyOf(index), value: index }));
-  expect(config.parameters).toMatchObject(switchesOf("current", "raft"));
+  expect(config.parameters).toMatchObject(todaysSwitches("raft"));
   expect(config.appVersion).toBeUndefined();
   const keys = ["a", "b", ...Array.from({ length: writes }, (_, index) => keyOf(index))];
   for (let first = 0; first < keys.length; first += 500) {
@@ -135,7 +135,7 @@ test("etcd of release 0.3 keeps every revision, and the plan counts its lease", 
   };
   const { writes, warnings, config } = await etcd.upgrade((index) => call("put", `load/${index}`));
   expect(warnings).toMatch(/no owner.* had 1 lease$/m);
-  expect(config).toMatchObject({ appVersion: 3, parameters: { ...switchesOf("current"), checkpointRoots: true } });
+  expect(config).toMatchObject({ appVersion: 3, parameters: { ...todaysSwitches(), checkpointRoots: true } });
   await gateway.kill();
   await startGateway();
   expect(await call("range", "load/", { range_end: btoa("load0"), count_only: true })).toMatchObject({

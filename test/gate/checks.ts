@@ -70,7 +70,7 @@ function addon(): readonly Check[] {
 /** Returns every check at its small size. */
 export function smallChecks(tree: Tree): readonly Check[] {
   return [
-    script("a few seeds", "sim run 1 --seeds 10 --profile current --workers 1"),
+    script("a few seeds", "sim run 1 --seeds 10 --no-features --workers 1"),
     ...["docs:check", "prove", "sim:ci"].map((name) => script(name)),
     ...addon(),
     ...slowTests(),
@@ -89,7 +89,8 @@ export function searchChecks(tree: Tree, seed: number): readonly Check[] {
   return [
     script("fresh seeds", `sim run ${seed} --seeds 300`),
     script("fresh seeds of the engine", `sim run ${seed} --seeds 2000 --depth engine`),
-    script("fresh seeds of the current profile", `sim run ${seed} --seeds 100 --profile current`),
+    script("fresh seeds of the classic view change", `sim run ${seed} --seeds 500 --depth engine --classic`),
+    script("fresh seeds without features", `sim run ${seed} --seeds 100 --no-features`),
     script("fresh seeds of an aged cluster", `sim run ${seed} --seeds 100 --aged`),
     script("fresh seeds of Raft and Multi-Paxos", `sim:crash ${seed} 2000`),
     chosenMutants(),

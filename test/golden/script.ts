@@ -22,7 +22,6 @@
 import {
   replicaId,
   seqNum,
-  switchesOf,
   view,
   type Bundle,
   type Digest,
@@ -30,7 +29,6 @@ import {
   type Input,
   type PeerMessage,
   type PrePrepare,
-  type Profile,
   type ReplicaId,
 } from "@narses/core";
 import {
@@ -44,12 +42,13 @@ import {
   type Envelope,
   type StageOptions,
 } from "@narses/simulator";
+import { switchesOf, type ReleaseName } from "../support/old-parameters.ts";
 
 /** Inputs that are shown only when something follows from them. */
 const SILENT: ReadonlySet<Input["type"]> = new Set(["start", "tick", "own", "executed"]);
 
 class Interpreter {
-  private readonly profile: Profile;
+  private readonly profile: ReleaseName;
   private stage: Stage | undefined;
   private lines: string[] = [];
   private loud = true;
@@ -59,7 +58,7 @@ class Interpreter {
   private readonly names = new Map<Digest, string>();
   private readonly bundles = new Map<string, Bundle>();
 
-  constructor(profile: Profile) {
+  constructor(profile: ReleaseName) {
     this.profile = profile;
   }
 
@@ -269,7 +268,7 @@ function filter(words: readonly string[]): (envelope: Envelope) => boolean {
  * Runs the script and returns it with fresh outcomes. The result equals the argument exactly when no outcome has
  * changed.
  */
-export function replay(text: string, profile: Profile): string {
+export function replay(text: string, profile: ReleaseName): string {
   const interpreter = new Interpreter(profile);
   const out: string[] = [];
   let commands: string[] = [];

@@ -5,7 +5,7 @@ const AGED = {
   depth: "replica",
   faults: ["crash"],
   seedsMax: 60,
-  options: { n: 4, changes: 3, mirrors: 0, habits: [], profile: "current", aged: true },
+  options: { n: 4, changes: 3, mirrors: 0, habits: [], aged: true },
 } as const;
 
 export const AGE_MUTATIONS: readonly Mutation[] = [

@@ -22,8 +22,8 @@ import { writeWhole } from "../../packages/simulator/src/cli/files.ts";
 
 /** The seeds that the unmutated copy must pass at both depths. If it fails them, the table means nothing. */
 const UNMUTATED: readonly Mutation[] = [
-  { name: "unmutated code (engine)", edits: [], seedsMax: 20, options: { profile: "current" } },
-  { name: "unmutated code (replica)", edits: [], seedsMax: 4, depth: "replica", options: { profile: "current" } },
+  { name: "unmutated code (engine)", edits: [], seedsMax: 20 },
+  { name: "unmutated code (replica)", edits: [], seedsMax: 4, depth: "replica" },
 ];
 
 /** On these signals a run removes its sandboxes. After a SIGKILL, the next run removes them. */

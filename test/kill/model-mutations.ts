@@ -87,5 +87,5 @@ export const MODEL_MUTATIONS: readonly Mutation[] = HUNTED.map((name) => ({
   seedsMax: 200,
   faults: ["network", "all"],
   oracle: "model",
-  options: { n: 4, changes: 0, oracles: ["model"], profile: "current" },
+  options: { n: 4, changes: 0, oracles: ["model"] },
 }));

@@ -23,8 +23,6 @@ export interface Mutation {
   readonly faults?: readonly FaultKind[];
   /** The only oracle whose violation counts. If it is absent, any failure counts. */
   readonly oracle?: OracleName | "history" | "vote-history";
-  /** Replaces options under the current profile, where another attack reaches the edited code. */
-  readonly currentOptions?: Mutation["options"];
   readonly options?: Omit<FeatureOptions, "seed" | "faults">;
 }
 

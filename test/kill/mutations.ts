@@ -14,14 +14,6 @@ import { PHASE_MUTATIONS } from "./phase-mutations.ts";
 import { STATE_MUTATIONS } from "./state-mutations.ts";
 import { QUORUM_MUTATIONS } from "./quorum-mutations.ts";
 
-/** Hunts a mutant under the current profile, and again without one, which gives the rules and seeds of release 0.3. */
-function underProfiles(mutation: Mutation): readonly Mutation[] {
-  const { name, options, currentOptions } = mutation;
-  if (options?.drawsFeatures === true || options?.profile !== undefined) return [mutation];
-  const old = { ...mutation, name: `${name} (release 0.3)` };
-  return [{ ...mutation, options: { ...options, ...currentOptions, profile: "current" } }, old];
-}
-
 export const MUTATIONS: readonly Mutation[] = [
   ...QUORUM_MUTATIONS,
   ...PHASE_MUTATIONS,
@@ -36,4 +28,4 @@ export const MUTATIONS: readonly Mutation[] = [
   ...STATE_MUTATIONS,
   ...ABANDON_MUTATIONS,
   ...MODEL_MUTATIONS,
-].flatMap(underProfiles);
+];

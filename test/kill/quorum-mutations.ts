@@ -3,6 +3,24 @@ import { edit, type Mutation } from "./mutation.ts";
 
 const LIARS = ["byzantine", "all"] as const;
 
+const UNCHECKED_VIEW_CHANGE = [
+  edit(
+    "pbft/src/view-change/view-change.ts",
+    "const problem = checkViewChange(r, signed.body);",
+    'const problem = checkViewChange(r, signed.body) === "" ? "" : undefined;',
+  ),
+  edit(
+    "pbft/src/view-change/new-view.ts",
+    "const problem = checkViewChange(r, vc);",
+    'const problem = checkViewChange(r, vc) === "" ? "" : undefined;',
+  ),
+  edit(
+    "pbft/src/screen.ts",
+    "const problem = checkViewChange(r, body);",
+    'const problem = checkViewChange(r, body) === "" ? "" : undefined;',
+  ),
+];
+
 export const QUORUM_MUTATIONS: readonly Mutation[] = [
   {
     name: "prepared with Q−2 PREPAREs",
@@ -148,25 +166,15 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     name: "VIEW-CHANGE is not checked",
     seedsMax: 400,
     faults: LIARS,
-    options: { policies: ["forged-certificates"] },
-    currentOptions: { policies: ["other-mode", "report-liar", "false-grounds"] },
-    edits: [
-      edit(
-        "pbft/src/view-change/view-change.ts",
-        "const problem = checkViewChange(r, signed.body);",
-        'const problem = checkViewChange(r, signed.body) === "" ? "" : undefined;',
-      ),
-      edit(
-        "pbft/src/view-change/new-view.ts",
-        "const problem = checkViewChange(r, vc);",
-        'const problem = checkViewChange(r, vc) === "" ? "" : undefined;',
-      ),
-      edit(
-        "pbft/src/screen.ts",
-        "const problem = checkViewChange(r, body);",
-        'const problem = checkViewChange(r, body) === "" ? "" : undefined;',
-      ),
-    ],
+    options: { policies: ["other-mode", "report-liar", "false-grounds"] },
+    edits: UNCHECKED_VIEW_CHANGE,
+  },
+  {
+    name: "a classic VIEW-CHANGE is not checked",
+    seedsMax: 400,
+    faults: LIARS,
+    options: { policies: ["forged-certificates"], parameters: { compactViewChange: false } },
+    edits: UNCHECKED_VIEW_CHANGE,
   },
   {
     name: "NEW-VIEW is not recomputed",
@@ -185,7 +193,7 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     name: "a classic NEW-VIEW is accepted in a compact epoch",
     seedsMax: 400,
     faults: ["network"],
-    options: { profile: "current", n: 4, byzantine: 1, policies: ["other-mode"] },
+    options: { n: 4, byzantine: 1, policies: ["other-mode"] },
     edits: [edit("pbft/src/view-change/backing.ts", "(certificates !== undefined) !== isCompact(r)", "false")],
   },
   {

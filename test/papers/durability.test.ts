@@ -2,14 +2,15 @@
  * Checks, on the effects of a real run, that each record is persisted before the message that depends on it is sent.
  */
 import { describe, expect, test } from "vitest";
-import type { Effect, Profile } from "@narses/core";
+import type { Effect } from "@narses/core";
 import { BOTH_FORMS, Recorded } from "./stage.ts";
+import type { ReleaseName } from "../support/old-parameters.ts";
 
 /**
  * Returns a run with every kind of signed message. It has three batches, a checkpoint, a view change with a prepared
  * slot, and one more batch.
  */
-function eventful(profile: Profile): Recorded {
+function eventful(profile: ReleaseName): Recorded {
   const stage = new Recorded(4, { profile });
   for (let i = 0; i < 3; i++) stage.order();
   stage.request(0, stage.makeBundle());

@@ -4,14 +4,12 @@ import {
   mintVerified,
   replicaId,
   seqNum,
-  switchesOf,
   view,
   type Bundle,
   type Digest,
   type Effect,
   type PeerMessage,
   type PrePrepare,
-  type Profile,
   type Rejection,
   type ReplicaId,
   type Signed,
@@ -20,6 +18,7 @@ import {
   type Votes,
 } from "@narses/core";
 import { Stage, STAGE_WALL_MS, type StageOptions } from "@narses/simulator";
+import { switchesOf, type ReleaseName } from "../support/old-parameters.ts";
 
 /** Small parameters for tests, with K = 2 and L = 4. STATUS is sent so rarely that it does not disturb them. */
 const PARAMETERS = {
@@ -32,7 +31,7 @@ const PARAMETERS = {
   statusIntervalTicks: 1_000,
 };
 
-/** The current profile has the compact view change. Release 0.3 is the last one with the view change of the paper. */
+/** A new cluster has the compact view change. Release 0.3 is the last one with the view change of the paper. */
 export const BOTH_FORMS = ["current", "0.3"] as const;
 
 export class Recorded extends Stage {
@@ -42,7 +41,7 @@ export class Recorded extends Stage {
 
   constructor(
     n: number,
-    { profile = "current", ...options }: Partial<StageOptions> & { readonly profile?: Profile } = {},
+    { profile = "current", ...options }: Partial<StageOptions> & { readonly profile?: ReleaseName } = {},
   ) {
     const ids = Array.from({ length: n }, (_, id) => replicaId(id));
     const effects = new Map(ids.map((id) => [id, [] as Effect[]]));

@@ -1,15 +1,15 @@
 /** Tests who repeats the messages of a view change in a large cluster. */
-import type { Profile } from "@narses/core";
 import type { Envelope } from "@narses/simulator";
 import { expect, test } from "vitest";
 import { BOTH_FORMS, Recorded } from "../papers/stage.ts";
+import type { ReleaseName } from "../support/old-parameters.ts";
 
 const N = 13;
 const LAST = N - 1;
 const parameters = { requestTimeoutTicks: 20, statusIntervalTicks: 4, viewChangeTimeoutTicks: 1_000 };
 
 /** Crashes the primary while a request waits, and lets 100 ticks pass. Returns the messages that were lost. */
-function failOver(isLost: (envelope: Envelope) => boolean, profile: Profile = "current") {
+function failOver(isLost: (envelope: Envelope) => boolean, profile: ReleaseName = "current") {
   const stage = new Recorded(N, { profile, parameters });
   const backups = stage.ids.slice(1);
   const bundle = stage.makeBundle();

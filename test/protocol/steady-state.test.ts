@@ -4,7 +4,7 @@
  * messages to itself.
  */
 import { describe, expect, test } from "vitest";
-import { switchesOf, type PeerMessage, type ReplicaId } from "@narses/core";
+import { todaysSwitches, type PeerMessage, type ReplicaId } from "@narses/core";
 import { Stage } from "@narses/simulator";
 
 const BATCHES = 20;
@@ -27,7 +27,7 @@ function run(n: number, mergeVotes = false): Counts {
   const stage = new Stage({
     n,
     mergeVotes,
-    parameters: { ...switchesOf("current"), checkpointInterval: K, logWindow: 2 * K, pipelineDepth: 1 },
+    parameters: { ...todaysSwitches(), checkpointInterval: K, logWindow: 2 * K, pipelineDepth: 1 },
     onSigned: (_id: ReplicaId, signed) => bump(signatures, signed.body.type),
   });
   for (let i = 0; i < BATCHES; i++) {

@@ -15,7 +15,7 @@ import {
   quorums,
   rejection,
   requestId,
-  switchesOf,
+  todaysSwitches,
   view,
   type Effect,
   type EngineConfig,
@@ -133,13 +133,13 @@ class Cluster {
   }
 
   private config(id: ReplicaId): EngineConfig {
-    const { n, bug, profile = "current" } = this.shape;
+    const { n, bug, classic = false } = this.shape;
     const strong = bug?.quorum ?? quorums(n).strong;
     return {
       self: id,
       epoch: epoch(0),
       quorums: { ...quorums(n), strong },
-      parameters: { ...PARAMETERS, ...switchesOf(profile) },
+      parameters: { ...PARAMETERS, ...todaysSwitches(), compactViewChange: !classic },
       genesisRoot: GENESIS.hash,
     };
   }

@@ -4,7 +4,6 @@
  */
 import { readFileSync, rmSync } from "node:fs";
 import process from "node:process";
-import type { Profile } from "@narses/core";
 import type { Leaders, TwinsProgress } from "./enumerate.ts";
 import type { TwinsAnswer, TwinsJob } from "./job.ts";
 import { EXIT, type ExitCode } from "../../packages/simulator/src/cli/exit.ts";
@@ -18,7 +17,7 @@ export interface TwinsFlags {
   readonly twins: number;
   readonly rounds: number;
   readonly leaders: Leaders;
-  readonly profile: Profile | undefined;
+  readonly classic: boolean;
   readonly workers: number | undefined;
   readonly state: string | undefined;
   readonly print: (line: string) => void;
@@ -29,8 +28,6 @@ type Share = TwinsAnswer & { readonly cpuMs: number };
 /** The contents of the state file: the results of the finished jobs, by first leader. */
 interface Kept {
   readonly flags: string;
-  /** A file without a profile is from a release that searched only the classic view change. */
-  readonly profile?: Profile;
   readonly shares: Readonly<Record<number, Share>>;
 }
 
@@ -45,8 +42,8 @@ const KNOWN: Readonly<
 
 const count = (value: number): string => value.toLocaleString("en");
 
-function load(path: string | undefined, flags: string, profile: Profile | undefined): Required<Kept> {
-  const empty = { flags, profile: profile ?? "current", shares: {} };
+function load(path: string | undefined, flags: string): Kept {
+  const empty = { flags, shares: {} };
   if (path === undefined) return empty;
   let text: string;
   try {
@@ -60,14 +57,13 @@ function load(path: string | undefined, flags: string, profile: Profile | undefi
   } catch (error) {
     throw new ToolError("STATE_INVALID", `${path} is not JSON: delete it to start over`, { cause: error });
   }
-  const { profile: begun = "0.3" } = kept;
-  if (kept.flags !== flags || begun !== (profile ?? begun))
+  if (kept.flags !== flags)
     throw new ToolError(
       "STATE_INVALID",
-      `${path} belongs to a different enumeration (${kept.flags} --profile ${begun}): ` +
+      `${path} belongs to a different enumeration (${kept.flags}): ` +
         "pass another file with --state, or delete this one",
     );
-  return { ...kept, profile: begun };
+  return kept;
 }
 
 export async function twins({
@@ -75,13 +71,13 @@ export async function twins({
   twins: twinned,
   rounds,
   leaders,
-  profile,
+  classic,
   workers,
   state,
   print,
 }: TwinsFlags): Promise<ExitCode> {
   const partitions = 2 ** (n + twinned - 1);
-  const flags = `--n ${n} --twins ${twinned} --rounds ${rounds} --leaders ${leaders}`;
+  const flags = `--n ${n} --twins ${twinned} --rounds ${rounds} --leaders ${leaders}${classic ? " --classic" : ""}`;
   const { roundsRun, words, choices } = KNOWN[leaders];
   const scenarios = n * partitions ** rounds * choices(n) ** (rounds - 1);
   print(
@@ -95,8 +91,8 @@ export async function twins({
         "Each further round multiplies the number of states and the running time",
     );
   }
-  let kept = load(state, flags, profile);
-  print(`profile: ${kept.profile}`);
+  let kept = load(state, flags);
+  print(`view change: ${classic ? "classic" : "compact"}`);
   const open = Array.from({ length: n }, (_, i) => i).filter((leader) => kept.shares[leader] === undefined);
   if (open.length < n) print(`resuming from ${state}: the searches for ${n - open.length} first leaders are done`);
   const started = process.hrtime.bigint();
@@ -117,7 +113,7 @@ export async function twins({
     const firstLeader = open.shift();
     return firstLeader === undefined
       ? undefined
-      : { n, twinned, rounds, firstLeader, leaders, profile: kept.profile, stopAtViolation: false };
+      : { n, twinned, rounds, firstLeader, leaders, classic, stopAtViolation: false };
   };
   const done = ({ firstLeader }: TwinsJob, answer: Share): boolean => {
     kept = { ...kept, shares: { ...kept.shares, [firstLeader]: answer } };

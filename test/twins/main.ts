@@ -1,6 +1,6 @@
 /** The command line of `pnpm sim:twins`, and its workers. */
 import { checked, print, runCommand } from "../../packages/simulator/src/cli/command.ts";
-import { integer, profile } from "../../packages/simulator/src/cli/values.ts";
+import { integer } from "../../packages/simulator/src/cli/values.ts";
 import { isWorker, serve } from "../../packages/simulator/src/cli/worker.ts";
 import { twins, type TwinsFlags } from "./command.ts";
 import { LEADERS, type Leaders } from "./enumerate.ts";
@@ -24,11 +24,7 @@ else
         checked(integer("--twins", 0)),
         1,
       )
-      .option(
-        "--profile <name>",
-        "the release whose view change runs, such as 0.3 (default: current)",
-        checked(profile),
-      )
+      .option("--classic", "run the view change of the paper, in place of the compact one", false)
       .option("--rounds <R>", "the number of rounds in each scenario", checked(integer("--rounds", 1)), 7)
       .option(
         "--leaders <who>",

@@ -1,13 +1,13 @@
 /** The nodes of a Twins cluster: the replicas, and a second copy of some of them under the same key. */
-import { replicaId, type LogRecord, type Profile, type ReplicaId } from "@narses/core";
+import { replicaId, type LogRecord, type ReplicaId } from "@narses/core";
 import { Disk } from "../../packages/simulator/src/engine/disk.ts";
 
 export interface TwinsShape {
   readonly n: number;
   /** Replicas 0 … twinned − 1 exist twice. */
   readonly twinned: number;
-  /** The default is the current profile. */
-  readonly profile?: Profile;
+  /** Whether the replicas use the view change of the paper. By default they use the compact one. */
+  readonly classic?: boolean;
   /** A deliberate bug, for testing that the search finds it. */
   readonly bug?: Mutant;
 }

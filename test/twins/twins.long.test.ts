@@ -2,12 +2,14 @@
 import { describe, expect, test } from "vitest";
 import { enumerateTwins, LEADERS } from "./enumerate.ts";
 
-describe.each(["current", "0.3"] as const)("twins under profile %s", (profile) => {
+describe.each(["compact", "classic"])("twins with the %s view change", (form) => {
+  const classic = form === "classic";
+
   test.each([0, 1, 2, 3])(
     "with n = 4, one twin and replica %i leading first, every scenario of three rounds keeps agreement",
     (firstLeader) => {
       const { violations, runs, executedMax, states } = enumerateTwins({
-        profile,
+        classic,
         n: 4,
         twinned: 1,
         rounds: 3,
@@ -29,7 +31,7 @@ describe.each(["current", "0.3"] as const)("twins under profile %s", (profile) =
         violations,
         states: [, after],
       } = enumerateTwins({
-        profile,
+        classic,
         n: 4,
         twinned: 1,
         rounds: 2,

@@ -1,10 +1,10 @@
 /** Describes a cluster of one replica with fixed keys, and makes the batches that its executor gets. */
 import {
   epoch,
-  parametersOf,
   replicaId,
   requestId,
   SIGNATURE_SUITE,
+  TODAYS_PARAMETERS,
   type ClusterConfig,
   type Digest,
   type Parameters,
@@ -36,7 +36,7 @@ export function loneCluster(load: Load, parameters: Partial<Parameters> = {}): L
     replicas: [{ id: replicaId(0), ...keys, addresses: ["/ip4/127.0.0.1/tcp/7100"] }],
     clients: "open",
     clientKeys: [],
-    parameters: { ...parametersOf("current"), ...load.parameters, ...parameters },
+    parameters: { ...TODAYS_PARAMETERS, ...load.parameters, ...parameters },
     genesis: load.genesis ?? null,
     ...(load.appVersion !== undefined && { appVersion: load.appVersion }),
   };

@@ -1,8 +1,7 @@
-/** A child process that holds the state store of one checkout, with that release's defaults. */
+/** A child process that holds the state store of one checkout, with the page size of a new cluster. */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type * as Core from "@narses/core";
-import { seqNum } from "@narses/core";
+import { seqNum, TODAYS_PARAMETERS } from "@narses/core";
 import type * as Crypto from "@narses/crypto";
 import type * as Storage from "@narses/storage";
 import { serve } from "../load/ipc.ts";
@@ -14,8 +13,7 @@ const load = <Module>(path: string): Promise<Module> =>
   import(pathToFileURL(join(checkout, "packages", path)).href) as Promise<Module>;
 const { hasher } = await load<typeof Crypto>("crypto/src/index.ts");
 const { bucketOf, openStateStore } = await load<typeof Storage>("storage/src/index.ts");
-const { parametersOf } = await load<typeof Core>("core/src/config/profiles.ts");
-const { pageSplitBytes = 0 } = parametersOf("current");
+const { pageSplitBytes = 0 } = TODAYS_PARAMETERS;
 
 /** With its key and its header, an entry has 130 bytes. */
 const VALUE_BYTES = 110;

@@ -2,14 +2,12 @@
 import {
   defaultParameters,
   faultsTolerated,
-  parametersOf,
   quorums,
-  switchesOf,
+  TODAYS_PARAMETERS,
   withParameters,
   type ClusterConfig,
   type Notice,
   type Parameters,
-  type Profile,
 } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import { nextConfig, type Goal } from "../src/change/next-config.ts";
@@ -17,8 +15,9 @@ import type { ReplicaReport, ReplicaState } from "../src/cluster/replica-report.
 import type { History } from "../src/upgrade/differences.ts";
 import { withUpgrade } from "../src/upgrade/goal.ts";
 import { observedWarnings, statedWarnings } from "../src/upgrade/warnings.ts";
+import { switchesOf, type ReleaseName } from "../../../test/support/old-parameters.ts";
 
-function clusterOf(profile: Profile, chosen: Partial<Parameters> = {}, n = 4): ClusterConfig {
+function clusterOf(profile: ReleaseName, chosen: Partial<Parameters> = {}, n = 4): ClusterConfig {
   const parameters = withParameters(defaultParameters(quorums(n)), { ...switchesOf(profile), ...chosen });
   const replicas = Array.from({ length: n }, (_, id) => ({ id }));
   return { epoch: 0, f: faultsTolerated(n), replicas, clientKeys: [], parameters } as unknown as ClusterConfig;
@@ -33,19 +32,19 @@ describe("an upgrade", () => {
     ["0.3", 4],
     ["0.3", 100],
     ["0.4", 4],
-  ] as const)("takes a cluster of release %s with %i replicas to the current profile", (release, n) => {
-    expect(upgraded([clusterOf(release, {}, n)]).parameters).toEqual(parametersOf("current"));
+  ] as const)("takes a cluster of release %s with %i replicas to today's rules", (release, n) => {
+    expect(upgraded([clusterOf(release, {}, n)]).parameters).toEqual(TODAYS_PARAMETERS);
   });
 
   test("gives Raft no switch of PBFT", () => {
     const { parameters } = upgraded([{ ...clusterOf("0.2"), engine: "raft" }]);
-    expect(parameters).toEqual({ ...parametersOf("current"), compactViewChange: undefined });
+    expect(parameters).toEqual({ ...TODAYS_PARAMETERS, compactViewChange: undefined });
   });
 
   test("keeps and names what was fixed at creation, set to another value, or switched off by a plan", () => {
     const history = [clusterOf("0.1", { workMax: 900_000 }), clusterOf("0.1", { pageLog: true })] as const;
     expect(upgraded(history).parameters).toEqual({
-      ...parametersOf("current"),
+      ...TODAYS_PARAMETERS,
       orderedKeys: undefined,
       workMax: 900_000,
       pageLog: undefined,
@@ -65,7 +64,7 @@ describe("an upgrade", () => {
     expect(upgraded([{ ...old, appVersion: 4 }], { upgrade }).appVersion).toBe(4);
     const { appVersion, parameters } = upgraded([old], { upgrade, appVersion: 2, parameters: { workMax: 0 } });
     expect(appVersion).toBe(2);
-    expect(parameters).toEqual({ ...parametersOf("current"), checkpointRoots: true, workMax: undefined });
+    expect(parameters).toEqual({ ...TODAYS_PARAMETERS, checkpointRoots: true, workMax: undefined });
   });
 
   test("widens only a log window that the classic view change had shrunk", () => {

@@ -29,7 +29,7 @@ export interface Product {
     cluster: ClusterConfig,
     party: { readonly name: string; readonly adminKey: string },
   ) => Promise<readonly (readonly [name: string, value: string])[]>;
-  /** The rules and the parameters that `init` adds to the profile. `cluster plan --upgrade` adopts rules and switches. */
+  /** The rules and the parameters that `init` adds to the defaults. `cluster plan --upgrade` adopts rules and switches. */
   readonly newClusters?: { readonly appVersion?: number; readonly parameters?: Partial<ClusterConfig["parameters"]> };
   /** Returns warnings about a step of a plan, for its planner and its signers. They may have no `client`. */
   readonly reviewChange?: (

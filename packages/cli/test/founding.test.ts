@@ -62,7 +62,7 @@ test("a party refuses a file that lacks its key, moves its replica or differs fr
   await expect(site.start("a")).rejects.toThrow("is not the cluster file that this home has joined");
 });
 
-test("the review lists every difference from the current profile, also a switch that the file omits", async () => {
+test("the review lists every difference from a new cluster, also a switch that the file omits", async () => {
   await site.ok(`init @usual ${BOTH}`);
   expect(await site.ok("member review @a --cluster @usual/cluster.json")).toHaveProperty("differences", []);
   await site.ok(`init @all ${BOTH} --set workMax=0 --set sessionsMax=9`);

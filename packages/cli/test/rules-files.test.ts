@@ -220,7 +220,7 @@ test("simulated replicas have a memory of their own", async () => {
   // Replicas that shared this counter would disagree at the first operation.
   await build(plain(1, "apply: () => ++calls", "let calls = 0;"));
   const rules = await loadRules(site.path("rules"));
-  const options = { profile: "current", operation: () => 0 } as const;
+  const options = { operation: () => 0 } as const;
   await assertSimulation(rules, { ...options, seeds: 1, faults: "none" });
   await expect(assertSimulation(rules, { ...options, seeds: 5, faults: "crash" })).rejects.toThrow(/seed/);
 });

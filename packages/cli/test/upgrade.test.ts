@@ -29,7 +29,7 @@ test("one plan adopts what `status` lists, warns an offline signer too, and leav
   await site.start("old");
   await site.expectOutput("cluster apply @upgrade.json --dir @old", 0, /WORK_EXCEEDED/);
 
-  const kept = [{ name: "orderedKeys", value: false, profile: true, kind: "fixed" }];
+  const kept = [{ name: "orderedKeys", value: false, today: true, kind: "fixed" }];
   const { differences, upgrade } = await site.ok("status --dir @old");
   expect([differences, upgrade]).toEqual([kept, undefined]);
   expect(await site.ok("cluster plan @again.json --upgrade --dir @old")).toEqual({ upToDate: true, kept });

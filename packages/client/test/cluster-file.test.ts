@@ -1,10 +1,11 @@
 /** Tests the client's parser of cluster files. The tests in `test/browser` compare it with the replica's parser. */
-import { NarsesError, parametersOf, type ClusterConfig } from "@narses/core";
+import { NarsesError, type ClusterConfig } from "@narses/core";
 import { clusterId } from "@narses/wire";
 import { hasher } from "@narses/crypto";
 import { describe, expect, it } from "vitest";
 import { parseClusterFile } from "../src/index.ts";
 import { clusterConfig } from "./support/fake-cluster.ts";
+import { parametersOf } from "../../../test/support/old-parameters.ts";
 
 const cluster = clusterConfig({});
 const idOf = (config: ClusterConfig): string => clusterId(hasher, config);

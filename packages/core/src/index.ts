@@ -53,6 +53,8 @@ export {
   CATCH_UP_TICKS_MAX,
   leaseMs,
   DEFAULT_PARAMETERS,
+  TODAYS_PARAMETERS,
+  WINDOW,
   LATER_PARAMETERS,
   PARAMETER_DEFAULTS,
   withParameters,
@@ -301,8 +303,7 @@ export {
 } from "./protocol/idempotency.ts";
 export { claimsOf, compactContents, reportOf, type Reporting } from "./protocol/report.ts";
 export { HELD_ENTRY_BYTES, ownBytes, ownText } from "./values/held.ts";
-export { parametersOf, profileNamed, switchesOf, WINDOW, type Profile } from "./config/profiles.ts";
-export { isSwitchedOn, SWITCHES, type Switch, type SwitchName } from "./config/switches.ts";
+export { isSwitchedOn, SWITCHES, todaysSwitches, type Switch, type SwitchName } from "./config/switches.ts";
 export { isAfter, OLDEST_PEER, RELEASE, RELEASES, type Release } from "./config/releases.ts";
 export { adviceOn } from "./application/work-advice.ts";
 export { IF_NEWER } from "./config/config-invalid.ts";

@@ -5,7 +5,7 @@ import {
   quorums,
   replicaId,
   requestId,
-  switchesOf,
+  todaysSwitches,
   type Batch,
   type Bundle,
   type ClientId,
@@ -28,7 +28,7 @@ export const nameOf = (digest: Digest): string => Buffer.from(digest.replace(/^f
  */
 export const PARAMETERS: Parameters = {
   ...DEFAULT_PARAMETERS,
-  ...switchesOf("current", "raft"), // Multi-Paxos has the same switches.
+  ...todaysSwitches("raft"), // Multi-Paxos has the same switches.
   checkpointInterval: 4,
   logWindow: 8,
   pipelineDepth: 4,

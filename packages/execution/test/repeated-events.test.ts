@@ -1,6 +1,6 @@
 /** A bundle may be ordered twice, for example after a view change. Its events must reach subscribers once. */
 import { changeTo, Epochs } from "@narses/client";
-import { defineStateMachine, epoch, seqNum, toHex, type CommitCertificate, type Profile } from "@narses/core";
+import { defineStateMachine, epoch, seqNum, toHex, type CommitCertificate } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodeResult } from "@narses/wire";
 import { expect, test } from "vitest";
@@ -11,6 +11,7 @@ import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { apply, testCluster } from "./support/cluster.ts";
 import { FakeState, recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { clusterOf } from "./support/members.ts";
+import type { ReleaseName } from "../../../test/support/old-parameters.ts";
 
 const app = defineStateMachine({
   apply(operation, { emit }) {
@@ -20,7 +21,7 @@ const app = defineStateMachine({
 });
 
 /** Executes the same bundle in two slots, and returns both blocks. */
-function orderedTwice(profile: Profile) {
+function orderedTwice(profile: ReleaseName) {
   const tools = testCluster(4, { profile });
   const state = new FakeState();
   const header = genesisHeader(state.root());

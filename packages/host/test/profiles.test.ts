@@ -1,7 +1,7 @@
 /** A new cluster has today's parameters, and input that this release does not know is explained. */
 import { join } from "node:path";
 import { parseClusterFile } from "@narses/client";
-import { parametersOf } from "@narses/core";
+import { TODAYS_PARAMETERS } from "@narses/core";
 import { afterEach, expect, test, vi } from "vitest";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 import { createCluster, createMember, parseCluster } from "../src/index.ts";
@@ -13,9 +13,9 @@ afterEach(() => {
 });
 
 test("a new cluster gets today's parameters, and a parameter that is given wins", async () => {
-  expect((await createCluster(join(root, "usual"))).cluster.parameters).toEqual(parametersOf("current"));
+  expect((await createCluster(join(root, "usual"))).cluster.parameters).toEqual(TODAYS_PARAMETERS);
   const given = await createCluster(join(root, "given"), { parameters: { workMax: 50_000 } });
-  expect(given.cluster.parameters).toEqual({ ...parametersOf("current"), workMax: 50_000 });
+  expect(given.cluster.parameters).toEqual({ ...TODAYS_PARAMETERS, workMax: 50_000 });
 });
 
 test("both parsers answer the cluster file of a newer release with the advice to upgrade", async () => {

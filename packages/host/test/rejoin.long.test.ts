@@ -1,7 +1,7 @@
 /** Tests lost and damaged vote logs on real disks: which starts are refused, and when a replica votes again. */
 import { open, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { replicaId, type Profile, type StateMachine } from "@narses/core";
+import { replicaId, type StateMachine } from "@narses/core";
 import { createMemoryNetwork, type MemoryNetwork } from "@narses/network";
 import { lockDataDirectory } from "@narses/storage";
 import { afterEach, describe, expect, test } from "vitest";
@@ -10,6 +10,7 @@ import { apply, clientKey, testCluster } from "../../execution/test/support/clus
 import { until } from "../../../test/support/wait.ts";
 import { counter, makeHomes, TestClient, type Counter } from "../../runtime/test/support/cluster-in-process.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
+import type { ReleaseName } from "../../../test/support/old-parameters.ts";
 
 const cleanups: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
@@ -60,7 +61,7 @@ class Cluster {
 
 async function cluster(
   timeouts: { readonly requestTimeoutTicks?: number } = {},
-  profile: Profile = "current",
+  profile: ReleaseName = "current",
 ): Promise<Cluster> {
   const tools = testCluster(4, {
     profile,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parametersOf, replicaId } from "@narses/core";
+import { replicaId, TODAYS_PARAMETERS } from "@narses/core";
 import type { PeerState } from "@narses/network";
 import { Pacer, type Payload } from "../src/loop/pacer.ts";
 
@@ -8,7 +8,7 @@ const payload = (type: Payload["type"], name: string = type): Payload => ({ type
 
 function paced() {
   const link = { replica: PEER, queuedBytes: 0 };
-  return { link, pacer: new Pacer({ peers: () => [link as PeerState] }, parametersOf("current")) };
+  return { link, pacer: new Pacer({ peers: () => [link as PeerState] }, TODAYS_PARAMETERS) };
 }
 
 test("a payload is repeated after its time on a slow link, and the wait doubles up to eight seconds", () => {

@@ -1,5 +1,5 @@
 /** Tests state transfer among full replicas, with empty disks, Byzantine and silent donors, crashes and divergence. */
-import { seqNum, type Profile, type StateMachine } from "@narses/core";
+import { seqNum, type StateMachine } from "@narses/core";
 import { STATE_VALUE_BYTES_MAX } from "@narses/storage";
 import { TAG } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";
@@ -7,6 +7,7 @@ import { systemClock } from "../src/base/ticker.ts";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
 import { until } from "../../../test/support/wait.ts";
 import { InProcess, type Tamper, type TestClient } from "./support/cluster-in-process.ts";
+import type { ReleaseName } from "../../../test/support/old-parameters.ts";
 
 /** An operation that writes `blob` bytes under one key. */
 interface Put {
@@ -26,7 +27,7 @@ afterEach(async () => {
   running = undefined;
 });
 
-function cluster(profile: Profile = "current"): InProcess {
+function cluster(profile: ReleaseName = "current"): InProcess {
   running = new InProcess(
     testCluster(4, { profile, parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 } }),
     shelf as StateMachine,
@@ -246,7 +247,7 @@ describe("a diverged state", () => {
     };
   };
 
-  async function diverging(profile?: Profile): Promise<{ c: InProcess; client: TestClient; open: () => void }> {
+  async function diverging(profile?: ReleaseName): Promise<{ c: InProcess; client: TestClient; open: () => void }> {
     const c = cluster(profile);
     let open = false;
     c.tamper = (_from, to, frame) => (to === 3 && !open && isAnswer(frame) ? undefined : frame);

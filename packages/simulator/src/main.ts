@@ -2,7 +2,7 @@
  * The simulator's command line: `pnpm sim [seed] …`, `pnpm sim minimise` and `pnpm sim replay FILE`. A run prints its
  * plan, its outcome and the command that repeats it. The exit code names the class of failure (see `cli/exit.ts`).
  */
-import type { EngineName, Profile } from "@narses/core";
+import type { EngineName } from "@narses/core";
 import { type Command, Option } from "commander";
 import { POLICY_NAMES } from "./adversaries/index.ts";
 import { checked, print, runCommand } from "./cli/command.ts";
@@ -13,14 +13,13 @@ import { PROGRAM } from "./cli/program.ts";
 import { minimiseSeed, replayFile } from "./cli/replay.ts";
 import { run } from "./cli/run.ts";
 import { runSeeds } from "./cli/seeds.ts";
-import { depth, engine, faultKind, integer, oracles, policies, profile } from "./cli/values.ts";
+import { depth, engine, faultKind, integer, oracles, policies } from "./cli/values.ts";
 import { isWorker, serve } from "./cli/worker.ts";
 import type { FeatureOptions } from "./features/draw.ts";
-import { FAULT_KINDS, type FaultKind, type SimOptions } from "./options.ts";
+import { FAULT_KINDS, refuseOtherProfile, type FaultKind, type SimOptions } from "./options.ts";
 import type { Depth } from "./base/depth.ts";
 
 interface RunCommand {
-  readonly profile?: Profile;
   readonly engine?: EngineName | "pbft";
   readonly seeds: number;
   readonly trace: number;
@@ -36,6 +35,7 @@ interface RunCommand {
   readonly upgrade?: boolean;
   readonly aged?: boolean;
   readonly linear?: boolean;
+  readonly classic?: boolean;
   readonly checkpointRoots?: boolean;
   readonly workers?: number;
   readonly depth?: Depth;
@@ -47,6 +47,9 @@ interface RunCommand {
   readonly state?: string;
 }
 
+/** `--profile current` names the default, so it changes nothing. */
+const profileOption = (): Option => new Option("--profile <name>").argParser(checked(refuseOtherProfile)).hideHelp();
+
 function addRun(program: Command, done: (code: ExitCode) => void): Command {
   return program
     .command("run", { isDefault: true })
@@ -54,11 +57,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
     .argument("[seed]", "the seed that determines every random decision (default: 1)", checked(integer("seed", 0)))
     .option("--seed <S>", "the seed, as an alternative to the argument", checked(integer("--seed", 0)))
     .option("--app <file>", "a module that exports a state machine as `app`, and `operation(random, client)`")
-    .option(
-      "--profile <name>",
-      "simulate the cluster that init creates, and draw no features: current, or a release such as 0.3",
-      checked(profile),
-    )
+    .addOption(profileOption())
     .option("--seeds <N>", "run N seeds: seed, seed+1, …", checked(integer("--seeds", 1)), 1)
     .option("--engine <name>", "the consensus engine: pbft, raft or paxos (default: pbft)", checked(engine))
     .option("--faults <kind>", `the faults to inject: ${FAULT_KINDS.join(", ")} (default: random)`, checked(faultKind))
@@ -99,6 +98,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
       ),
     )
     .option("--linear", "run PBFT in linear mode, in which the primary relays the votes")
+    .option("--classic", "run PBFT with the view change of the paper, in place of the compact one")
     .option("--checkpoint-roots", "hash the state only at checkpoints, and vary the sizes of the page caches")
     .option("--upgrade", "upgrade the rules of --app from its oldestVersion to its version during each run")
     .option(
@@ -129,7 +129,6 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
       if (o.aged === true && o.depth === "engine") program.error("error: --aged needs whole replicas; omit --depth");
       const seed = argument ?? o.seed ?? 1;
       const repeated: Readonly<Record<string, unknown>> = {
-        profile: o.profile,
         engine: o.engine,
         faults: o.faults,
         n: o.n,
@@ -142,6 +141,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
         upgrade: o.upgrade,
         aged: o.aged,
         linear: o.linear,
+        classic: o.classic,
         "checkpoint-roots": o.checkpointRoots,
         "no-features": o.features ? undefined : true,
         depth: o.depth,
@@ -206,7 +206,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
     .argument("<seed>", "the failing seed", checked(integer("seed", 0)))
     .requiredOption("--out <file>", "the scenario file to write")
     .option("--app <file>", "the same value as in the failing run")
-    .option("--profile <name>", "the same value as in the failing run", checked(profile))
+    .addOption(profileOption())
     .option("--faults <kind>", "the same value as in the failing run", checked(faultKind))
     .option("--n <N>", "the same value as in the failing run", checked(integer("--n", 1)))
     .option("--byzantine <B>", "the same value as in the failing run", checked(integer("--byzantine", 0)))
@@ -217,6 +217,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
     .option("--no-features", "as in the failing run")
     .option("--upgrade", "as in the failing run")
     .option("--linear", "as in the failing run")
+    .option("--classic", "as in the failing run")
     .option("--checkpoint-roots", "as in the failing run")
     .option("--mirrors <M>", "the same value as in the failing run", checked(integer("--mirrors", 0)))
     .option("--depth <what>", "the same value as in the failing run", checked(depth))
@@ -234,8 +235,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
 }
 
 const simOptions = (o: Partial<RunCommand>): Omit<FeatureOptions, "seed"> => ({
-  drawsFeatures: o.features !== false && o.app === undefined && o.profile === undefined,
-  ...((o.profile ?? o.app) !== undefined && { profile: o.profile ?? "current" }),
+  drawsFeatures: o.features !== false && o.app === undefined,
   ...(o.engine !== undefined && o.engine !== "pbft" && { engine: o.engine }),
   ...(o.faults !== undefined && { faults: o.faults }),
   ...(o.n !== undefined && { n: o.n }),
@@ -246,9 +246,10 @@ const simOptions = (o: Partial<RunCommand>): Omit<FeatureOptions, "seed"> => ({
   ...(o.changes !== undefined && { changes: o.changes }),
   ...(o.upgrade === true && { upgrade: true }),
   ...(o.aged === true && { aged: true }),
-  ...((o.linear === true || o.checkpointRoots === true) && {
+  ...((o.linear === true || o.classic === true || o.checkpointRoots === true) && {
     parameters: {
       ...(o.linear === true && { linear: true }),
+      ...(o.classic === true && { compactViewChange: false }),
       ...(o.checkpointRoots === true && { checkpointRoots: true }),
     },
   }),

@@ -4,13 +4,11 @@ import {
   DEFAULT_PARAMETERS,
   faultsTolerated,
   isSwitchedOn,
-  profileNamed,
   quorums,
   SWITCHES,
-  switchesOf,
+  todaysSwitches,
   type EngineName,
   type Parameters,
-  type Profile,
   type Quorums,
 } from "@narses/core";
 import { describeAge, type Age } from "./age/age.ts";
@@ -22,7 +20,7 @@ import {
   COMPACT_POLICY_NAMES,
   LINEAR_POLICY_NAMES,
   POLICY_NAMES,
-  PROFILE_POLICY_NAMES,
+  OTHER_MODE_POLICY_NAMES,
   type PolicyName,
 } from "./adversaries/index.ts";
 import type { OracleName } from "./oracles/index.ts";
@@ -35,12 +33,8 @@ export type FaultKind = (typeof FAULT_KINDS)[number];
 
 export interface SimOptions {
   readonly seed: number | string;
-  /**
-   * Turns on the switches that `init` of this release writes, such as the budget of work. Your own application gets
-   * "current", the rules of a new cluster. Without a profile, the built-in counter has the rules of release 0.3.
-   * `parameters` take precedence.
-   */
-  readonly profile?: Profile;
+  /** A simulation always has the rules of a new cluster, so this changes nothing. */
+  readonly profile?: "current";
   /**
    * The ordering engine. The default is PBFT. With "raft" and "paxos", f is 0 and only clients may misbehave.
    * A run of the engine alone does not support this option.
@@ -76,6 +70,10 @@ export interface SimOptions {
   readonly mergeVotes?: boolean;
   /** Whether to use real Ed25519 signatures. By default one run in a hundred does. */
   readonly realCrypto?: boolean;
+  /**
+   * These replace the drawn parameters, and the switches that a new cluster gets. With `compactViewChange: false`, the
+   * run has the classic view change of the paper.
+   */
   readonly parameters?: Partial<Parameters>;
   /** The number of final trace lines to keep in the result. The default is 0. */
   readonly traceLines?: number;
@@ -91,7 +89,6 @@ export interface SimOptions {
 /** The options of a run after every random choice has been made. */
 export interface RunPlan {
   readonly seed: string;
-  readonly profile?: Profile;
   readonly engine?: EngineName;
   readonly quorums: Quorums;
   readonly faults: FaultKind;
@@ -136,7 +133,7 @@ export interface RunPlan {
   readonly executionMeanUs: number;
   readonly checkpointMeanUs: number;
   readonly clockSkewMaxMs: number;
-  /** Distances, narrow links and slow machines. Only some runs with faults under the current profile have them. */
+  /** Distances, narrow links and slow machines. Only some runs with faults have them. */
   readonly terrain?: Terrain;
   /** Creates the root source of randomness for the given path. If it is absent, the run uses a seeded generator. */
   readonly randomOf?: (path: string) => Random;
@@ -159,10 +156,10 @@ const FAULTY_AS: Readonly<Record<FaultKind, readonly Exclude<Fault, "none">[]>> 
 /**
  * Turns options into a complete plan without running it. Every option that is not given is drawn from the seed, so the
  * same options always give the same plan.
- * @throws RangeError if `n`, `f` or `byzantine` is out of range.
- * @throws NarsesError CONFIG_INVALID if the profile is unknown.
+ * @throws RangeError if an option is out of range.
  */
 export function planRun(options: SimOptions): RunPlan {
+  refuseOtherProfile(options.profile);
   const seed = String(options.seed);
   const random = new Random(`seed ${seed}`).split("options");
   const { engine } = options;
@@ -186,22 +183,19 @@ export function planRun(options: SimOptions): RunPlan {
   const isLinear = options.parameters?.linear === true;
   if (isLinear && engine !== undefined) throw new RangeError(`linear mode is for PBFT, and not for ${engine}`);
   const drawn = drawParameters(random.split("parameters"), hostile);
-  const profile = options.profile === undefined ? undefined : profileNamed(options.profile, "profile");
-  const switches = profile && switchesOf(profile, engine);
-  const given = { ...drawn, ...switches, ...(isLinear && { fastReads: false }), ...options.parameters };
-  const parameters = profile === undefined ? given : withoutIdleSwitches(given);
+  const given = { ...drawn, ...todaysSwitches(engine), ...(isLinear && { fastReads: false }), ...options.parameters };
+  const parameters = withoutIdleSwitches(given);
   // A reconfiguration needs a quorum, which is not guaranteed when the faults exceed the budget.
   const wanted = options.changes ?? random.split("changes").pick([0, 0, 1, 2, 3]);
   const changes = byzantine + wipes > losable ? 0 : Math.max(wanted, options.upgrade === true ? 1 : 0);
-  const terrain = profile === "current" && faults !== "none" ? drawTerrain(random.split("terrain"), n) : undefined;
+  const terrain = faults === "none" ? undefined : drawTerrain(random.split("terrain"), n);
   return {
     seed,
-    ...(profile !== undefined && { profile }),
     ...(engine !== undefined && { engine }),
     quorums: quorums(n, f),
     faults,
     byzantine,
-    policies: options.policies ?? defaultPolicies(parameters, profile),
+    policies: options.policies ?? defaultPolicies(parameters),
     wipes,
     ...(changes > 0 && { changes }),
     ...(options.upgrade === true && { upgrade: true }),
@@ -237,30 +231,35 @@ export function planRun(options: SimOptions): RunPlan {
   };
 }
 
-/** A configuration leaves out a switch of a profile while it is off. */
+/** @throws RangeError unless the option `profile` is absent or "current". Other rules must not be ignored silently. */
+export function refuseOtherProfile(profile: unknown): void {
+  if (profile === undefined || profile === "current") return;
+  throw new RangeError(
+    `a simulation has the rules of a new cluster, so remove the profile ${JSON.stringify(profile)}; ` +
+      "to simulate other values, pass `parameters` to `simulate`",
+  );
+}
+
+/** A configuration leaves out a switch while it is off. */
 function withoutIdleSwitches(parameters: Parameters): Parameters {
   const kept = { ...parameters };
   for (const { name, current } of SWITCHES) if (current !== undefined && !isSwitchedOn(kept, name)) delete kept[name];
   return kept;
 }
 
-const defaultPolicies = (
-  { linear, compactViewChange }: Parameters,
-  profile: Profile | undefined,
-): RunPlan["policies"] => [
+const defaultPolicies = ({ linear, compactViewChange }: Parameters): RunPlan["policies"] => [
   ...POLICY_NAMES,
   ...(linear === true ? LINEAR_POLICY_NAMES : []),
-  ...(profile !== undefined && compactViewChange === true ? COMPACT_POLICY_NAMES : []),
-  ...(profile === undefined ? [] : PROFILE_POLICY_NAMES),
+  ...(compactViewChange === true ? COMPACT_POLICY_NAMES : []),
+  ...OTHER_MODE_POLICY_NAMES,
   "twins",
 ];
 
-/** Returns the switches that every epoch keeps. A run without a profile keeps only those that decide results. */
-function lastingSwitches(parameters: Parameters, profile: Profile | undefined): Partial<Parameters> {
-  const lasting = SWITCHES.filter(({ name, current, isFixedAtCreation }) => {
-    if (isFixedAtCreation === true) return true;
-    return profile === undefined ? name === "eventsOnce" || name === "workMax" : current !== undefined;
-  });
+/** Returns the switches that every epoch keeps. */
+function lastingSwitches(parameters: Parameters): Partial<Parameters> {
+  const lasting = SWITCHES.filter(
+    ({ current, isFixedAtCreation }) => isFixedAtCreation === true || current !== undefined,
+  );
   const on = lasting.filter(({ name }) => isSwitchedOn(parameters, name));
   return Object.fromEntries(on.map(({ name }) => [name, parameters[name]]));
 }
@@ -295,7 +294,7 @@ const drawHabits = (random: Random): readonly Habit[] =>
 export function drawNextParameters(
   random: Random,
   current: Parameters,
-  { faults, engine, parameters, profile }: RunPlan,
+  { faults, engine, parameters }: RunPlan,
 ): Parameters {
   const { bundleBytesMax, largeBundleBytes, sessionWindow, checkpointInterval: before } = current;
   const drawn = drawParameters(random, faults === "byzantine" || faults === "all");
@@ -310,7 +309,7 @@ export function drawNextParameters(
     bundleBytesMax,
     largeBundleBytes,
     sessionWindow: Math.max(sessionWindow, drawn.sessionWindow),
-    ...lastingSwitches(current, profile),
+    ...lastingSwitches(current),
     // A run that began with roots at checkpoints sometimes switches them off, and may switch them on again.
     ...(parameters.checkpointRoots === true && random.split("roots").chance(0.6) && { checkpointRoots: true }),
   };
@@ -450,10 +449,10 @@ export function describePlan(plan: RunPlan): readonly string[] {
     `request timeout ${p.requestTimeoutTicks} ticks, new-view timeout ${p.viewChangeTimeoutTicks} ticks, backoff up to 2^${p.backoffExponentMax}`,
     `mean times: sync ${plan.syncMeanUs} µs, execution ${plan.executionMeanUs} µs, ` +
       `checkpoint ${plan.checkpointMeanUs} µs; clock skew up to ${plan.clockSkewMaxMs} ms`,
-    ...(plan.profile === undefined ? [] : [`profile: ${plan.profile}`]),
     ...(plan.age === undefined ? [] : [describeAge(plan.age)]),
     ...(plan.terrain === undefined ? [] : [describeTerrain(plan.terrain)]),
     ...(p.leaseTicks === undefined ? [] : [`leases of ${p.leaseTicks} ticks: a client sends unordered reads`]),
+    ...(engine === undefined && p.compactViewChange !== true ? ["the run begins with the classic view change"] : []),
     ...(p.linear === true ? ["linear mode: the primary collects the votes and relays certificates"] : []),
     ...(p.checkpointRoots === true ? ["the state is hashed only at checkpoints"] : []),
     ...(p.fastReads ? ["fast reads: clients wait for a quorum of answers, and replicas forward decisions"] : []),

@@ -3,7 +3,7 @@
  * recover. `SimResult` describes how the run ended.
  */
 import process from "node:process";
-import { oldestVersionOf, switchesOf, versionOf, type StateMachine } from "@narses/core";
+import { oldestVersionOf, versionOf, type StateMachine } from "@narses/core";
 import { isStateMachine } from "@narses/rules";
 import type { Application, Invariant, NextOperation } from "./application.ts";
 import { diskId } from "./coverage/catalogue.ts";
@@ -86,8 +86,7 @@ export async function simulate(first: StateMachine | SimOptions, second?: AppOpt
 
 /** Simulates an application, and leaves it to the caller to warn. */
 export function simulateQuietly(app: unknown, options: AppOptions | undefined): Promise<SimResult> {
-  const application = applicationOf(app, options);
-  return simulateWith(application, { ...(options as AppOptions), profile: options?.profile ?? "current" });
+  return simulateWith(applicationOf(app, options), options as AppOptions);
 }
 
 /** The options for simulating your own application. */
@@ -132,11 +131,7 @@ async function simulateWith(
 }
 
 async function runReplicas(plan: RunPlan, application?: Application): Promise<SimResult> {
-  // Without a profile, a seed keeps the run that it had in release 0.3. The counter needed no key index there.
-  const { orderedKeys: _index, ...forCounter } = switchesOf("0.3");
-  const switches = application === undefined ? forCounter : switchesOf("0.3");
-  const parameters = { ...plan.parameters, ...(plan.profile === undefined && switches) };
-  const world = new ReplicaWorld({ ...plan, parameters }, application);
+  const world = new ReplicaWorld(plan, application);
   if (plan.age !== undefined) await world.growOld(plan.age);
   const run = new Run(world);
   for (const step of run.steps()) {

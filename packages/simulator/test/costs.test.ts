@@ -145,9 +145,8 @@ describe("a cluster with costs", () => {
 
 describe("a terrain", () => {
   test.each([
-    [{ profile: "current" }, true],
-    [{ profile: "0.4" }, false],
-    [{}, false],
+    [{}, true],
+    [{ faults: "none" }, false],
   ] as const)("is drawn with the options %j: %s", (options, isDrawn) => {
     const plans = Array.from({ length: 40 }, (_, seed) => planRun({ seed, ...options }));
     expect(plans.some(({ terrain }) => terrain !== undefined)).toBe(isDrawn);

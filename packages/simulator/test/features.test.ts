@@ -1,4 +1,5 @@
 /** Tests that seeds draw the optional features, that a run counts those that occur, and that a campaign needs them. */
+import { todaysSwitches } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import { planWithFeatures, type FeatureOptions } from "../src/features/draw.ts";
 import {
@@ -8,7 +9,6 @@ import {
   isEverOn,
   isOn,
   parametersIn,
-  WORK_BUDGET,
   type Feature,
 } from "../src/features/features.ts";
 import { WITH_LEASES } from "../src/features/leases.ts";
@@ -20,6 +20,14 @@ import { runPlan } from "../src/simulate.ts";
 const plansOf = (options: Omit<FeatureOptions, "seed">): readonly RunPlan[] =>
   Array.from({ length: 1_000 }, (_, seed) => planWithFeatures({ seed, drawsFeatures: true, ...options }, "replica"));
 
+const ADOPTED = [
+  "eventsOnce",
+  "workMax",
+  "idempotencyMs",
+  "compactViewChange",
+  "executionVersion",
+  "pageSplitBytes",
+] as const;
 const AUDITED = ["receipts", "time limit", "abandon"] as const;
 
 describe("drawing features", () => {
@@ -28,20 +36,40 @@ describe("drawing features", () => {
     for (const one of FEATURES) {
       for (const other of FEATURES.filter((feature) => feature !== one)) {
         const cases = new Set(epochs.filter((on) => on.includes(one)).map((on) => on.includes(other)));
-        const isExcluded = [one, other].includes("leases") && !(WITH_LEASES.has(one) && WITH_LEASES.has(other));
+        const pair = [one, other];
+        // The application's upgrade comes with a reconfiguration, which ends the old epoch.
+        const isExcluded =
+          (pair.includes("leases") && !pair.every((feature) => WITH_LEASES.has(feature))) ||
+          (pair.includes("old epoch") && pair.includes("upgrade"));
         expect(cases.size, `${one} and ${other}`).toBe(isExcluded ? 1 : 2);
       }
     }
   });
 
   test.each(FEATURES)("reconfigurations switch %s in the directions that a cluster allows", (feature) => {
-    const steps = plansOf({ changes: 2 }).map(
-      ({ features }) => Number(isOn(features, feature, 2)) - Number(isOn(features, feature, 1)),
+    const steps = plansOf({ changes: 2 }).flatMap(({ features }) =>
+      [1, 2].map((epoch) => Number(isOn(features, feature, epoch)) - Number(isOn(features, feature, epoch - 1))),
     );
     expect([steps.includes(1), steps.includes(-1)]).toEqual([canSwitchOn(feature), canSwitchOff(feature)]);
   });
 
+  test("an old epoch lacks some switches of a new cluster, and the next epoch has all that it can adopt", () => {
+    const { orderedKeys: _fixed, pageSplitBytes: _small, ...adopted } = todaysSwitches();
+    const lacked = new Set<string>();
+    for (const { features, parameters } of plansOf({})) {
+      const absent = Object.keys(todaysSwitches()).filter((name) => !(name in parameters));
+      expect(absent).toEqual(features?.lacking ?? []);
+      for (const name of absent) lacked.add(name);
+      const next = parametersIn(features, 1, parameters);
+      expect(next).toMatchObject({ ...adopted, pageSplitBytes: expect.any(Number) });
+      expect(next.orderedKeys).toBe(parameters.orderedKeys);
+    }
+    expect(lacked).toEqual(new Set(Object.keys(todaysSwitches())));
+  });
+
   test("the options win over the seed", () => {
+    for (const { features, parameters } of plansOf({ parameters: { compactViewChange: false } }))
+      expect(parametersIn(features, 1, parameters).compactViewChange).toBeUndefined();
     for (const plan of plansOf({ mirrors: 0, parameters: { linear: true } }))
       expect([plan.mirrors, plan.parameters.linear]).toEqual([undefined, true]);
     for (const { features } of plansOf({ engine: "raft" })) expect(isEverOn(features, "linear mode")).toBe(false);
@@ -66,22 +94,29 @@ describe("a run with features", () => {
       parameters: { checkpointInterval: 2, logWindow: 4, pipelineDepth: 1 },
     }),
     clockSkewMaxMs: 1_000,
-    features: { epochs, reads, rotationCheckpoints: 1, pageSplitBytes: 64 },
+    features: {
+      epochs,
+      reads,
+      rotationCheckpoints: 1,
+      pageSplitBytes: 64,
+      ...(epochs[0]?.includes("old epoch") === true && { lacking: ADOPTED }),
+    },
   });
 
   test.each(["listed", "application"] as const)("switches all of them on and off, with reads: %s", async (reads) => {
     // Parties would replace the choice of readers, so they have their own test.
-    const all = FEATURES.filter((feature) => feature !== "parties");
-    const { outcome, detail, coverage } = await runPlan(
-      planOf([["mirrors", "pruning"], all, ["mirrors", "upgrade", "split pages"]], reads),
-      "replica",
-    );
+    const all = FEATURES.filter((feature) => feature !== "parties" && feature !== "old epoch");
+    const plan = planOf([["mirrors", "pruning", "small pages", "old epoch"], all, ["mirrors", "upgrade"]], reads);
+    const parameters = parametersIn(plan.features, 0, plan.parameters);
+    const { outcome, detail, coverage } = await runPlan({ ...plan, parameters }, "replica");
     expect(outcome, detail).toBe("ok");
     const missing = missingFeatures(coverage, { seeds: Infinity, depth: "replica", options: { drawsFeatures: true } });
     expect(
       missing.filter(
         (id) =>
-          ![...AUDITED, "leases", "work budget", "idempotency keys", "parties"].some((feature) => id.includes(feature)),
+          ![...AUDITED, "leases", "expensive operations", "repeated operations", "parties"].some((feature) =>
+            id.includes(feature),
+          ),
       ),
     ).toEqual([]);
   });
@@ -127,19 +162,17 @@ describe("a run with features", () => {
   );
 
   test("refuses operations that exceed the budget of work", async () => {
-    const plan = { ...planOf([["work budget"]], "listed"), changes: 0, chaosMs: 200 };
-    const parameters = { ...plan.parameters, workMax: WORK_BUDGET };
-    const { outcome, detail, coverage } = await runPlan({ ...plan, parameters }, "replica");
+    const plan = { ...planOf([["expensive operations"]], "listed"), changes: 0, chaosMs: 200 };
+    const { outcome, detail, coverage } = await runPlan(plan, "replica");
     expect(outcome, detail).toBe("ok");
-    expect(coverage[featureId("work budget", "occurred")]).toBe(1);
+    expect(coverage[featureId("expensive operations", "occurred")]).toBe(1);
   });
 
   test("answers a repeated idempotency key with its first result", async () => {
-    const plan = { ...planOf([["idempotency keys"]], "listed"), changes: 0, mirrors: 0, chaosMs: 200 };
-    const parameters = { ...plan.parameters, idempotencyMs: 86_400_000 };
-    const { outcome, detail, coverage } = await runPlan({ ...plan, parameters }, "replica");
+    const plan = { ...planOf([["repeated operations"]], "listed"), changes: 0, mirrors: 0, chaosMs: 200 };
+    const { outcome, detail, coverage } = await runPlan(plan, "replica");
     expect(outcome, detail).toBe("ok");
-    expect(coverage[featureId("idempotency keys", "occurred")]).toBe(1);
+    expect(coverage[featureId("repeated operations", "occurred")]).toBe(1);
   });
 
   test("replaces a primary that ignores renewals within the bound of the leases", async () => {
@@ -187,7 +220,10 @@ test.each([
   const plan = planWithFeatures({ seed, drawsFeatures: true }, "replica");
   // These runs failed without a budget of work.
   const drawn = plan.features as NonNullable<RunPlan["features"]>;
-  const features = { ...drawn, epochs: drawn.epochs.map((on) => on.filter((feature) => feature !== "work budget")) };
+  const features = {
+    ...drawn,
+    epochs: drawn.epochs.map((on) => on.filter((feature) => feature !== "expensive operations")),
+  };
   const { outcome } = await runPlan(
     { ...plan, features, parameters: parametersIn(features, 0, plan.parameters) },
     "replica",

@@ -1,6 +1,6 @@
 /** The oracles `wait` and `work` fail under the rules of release 0.4, and hold under today's. */
 import { changeTo, signChange } from "@narses/client";
-import { epoch, parametersOf, toHex } from "@narses/core";
+import { epoch, TODAYS_PARAMETERS, toHex } from "@narses/core";
 import { sha256, signingKeyFromSeed } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
 import { expect, test } from "vitest";
@@ -48,7 +48,7 @@ test.each(PLANS)(
     const flood = floodFault(300);
     const begin: Fault["begin"] = (replica, world, all) => {
       flood.begin(replica, world, all);
-      const parameters = { ...parametersOf("current"), pendingBundlesMax: 400 };
+      const parameters = { ...TODAYS_PARAMETERS, pendingBundlesMax: 400 };
       const plan = signChange(world.clusterId, changeTo({ ...world.cluster, parameters, epoch: epoch(1) }), admin);
       const bundle = new HostileKeys(world).sign("operator", { kind: "change", payload: encodePayload(plan) }, true);
       const relay = (one: typeof bundle) =>

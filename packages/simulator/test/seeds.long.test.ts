@@ -10,7 +10,8 @@ const failure = (result: SimResult): string | undefined =>
         ...describePlan(result.plan),
         ...result.cast,
         `${result.outcome} (${result.oracle}): ${result.detail}`,
-        `repeat: pnpm sim ${result.plan.seed} ${result.plan.profile ? `--profile ${result.plan.profile}` : "--no-features"} ` +
+        `repeat: pnpm sim ${result.plan.seed} --no-features ` +
+          (result.plan.parameters.compactViewChange === true ? "" : "--classic ") +
           `--n ${result.plan.quorums.n} --faults ${result.plan.faults} --chaos ${result.plan.chaosMs}`,
       ].join("\n");
 
@@ -31,7 +32,7 @@ function runSeeds(faults: FaultKind, n: number | undefined, first: number, count
   for (let seed = first; seed < first + count; seed++) {
     const result = simulateEngine({
       seed,
-      profile: seed % 4 === 0 ? "0.3" : "current",
+      parameters: { compactViewChange: seed % 4 !== 0 },
       faults,
       chaosMs: CHAOS_MS,
       ...(n !== undefined && { n }),
@@ -80,7 +81,6 @@ describe("seeds", () => {
         failure(
           simulateEngine({
             seed,
-            profile: "current",
             n: 4,
             faults: "byzantine",
             policies: ["twins"],

@@ -31,11 +31,15 @@ const RUNS: readonly (readonly [string, () => Promise<string>])[] = [
     } as const;
     return [`${engine ?? "pbft"} with reconfigurations`, async () => entry(await simulate(options))] as const;
   }),
-  // The runs above name no profile, and so keep the rules of release 0.3.
   ...[1, 2, 3, 4].map((seed) => {
-    const options = { seed, profile: "current", n: 4, faults: "all", changes: seed % 2, chaosMs: 800 } as const;
+    const options = { seed, n: 4, faults: "all", changes: seed % 2, chaosMs: 800 } as const;
     const run = seed < 3 ? simulateEngine : simulate;
-    return [`current profile ${seed}`, async () => entry(await run(options))] as const;
+    return [`all faults ${seed}`, async () => entry(await run(options))] as const;
+  }),
+  ...[1, 2].map((seed) => {
+    const options = { seed, n: 4, faults: "all", chaosMs: 800, parameters: { compactViewChange: false } } as const;
+    const run = seed < 2 ? simulateEngine : simulate;
+    return [`classic view change ${seed}`, async () => entry(await run(options))] as const;
   }),
 ];
 

@@ -39,7 +39,7 @@ export interface Goal {
   readonly app?: Application | undefined;
   readonly appVersion?: number;
   /**
-   * Adopts every switch of the current profile that the cluster lacks and can adopt. `parameters` and `appVersion` win.
+   * Adopts every switch of a new cluster that this cluster lacks and can adopt. `parameters` and `appVersion` win.
    * An object also names the rules and the switches that new clusters of the application get.
    */
   readonly upgrade?: boolean | Pick<Goal, "appVersion" | "parameters">;

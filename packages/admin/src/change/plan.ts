@@ -41,7 +41,7 @@ interface Planned {
   readonly notices: readonly Notice[];
   /** What stops working because of new switches or rules. */
   readonly warnings?: readonly string[];
-  /** With `upgrade`, the differences from the current profile that were fixed at creation or chosen. */
+  /** With `upgrade`, the differences from a new cluster that were fixed at creation or chosen. */
   readonly kept?: readonly Difference[];
   /** With `upgrade`, true if the goal asks for nothing that the cluster lacks. Nobody then needs to apply the plan. */
   readonly upToDate?: boolean;

@@ -1,5 +1,5 @@
 /**
- * Compares a cluster with the current profile. Only the agreed configurations and this program count, so no replica's
+ * Compares a cluster with what a new cluster gets. Only the agreed configurations and this program count, so no replica's
  * report can influence what an upgrade adopts.
  */
 import type { Epochs } from "@narses/client";
@@ -9,15 +9,15 @@ import {
   PARAMETER_DEFAULTS,
   quorums,
   SWITCHES,
-  switchesOf,
+  todaysSwitches,
   WINDOW,
   type ClusterConfig,
   type Parameters,
   type Switch,
 } from "@narses/core";
 
-/** What `init` of an application writes on top of the current profile. */
-export interface ApplicationProfile {
+/** What `init` of an application writes on top of today's rules. */
+export interface ApplicationDefaults {
   readonly appVersion?: number;
   readonly parameters?: Partial<Parameters>;
 }
@@ -27,7 +27,7 @@ export interface Difference {
   readonly name: keyof Parameters | "appVersion";
   readonly value: boolean | number;
   /** The value that a new cluster gets. */
-  readonly profile: boolean | number;
+  readonly today: boolean | number;
   /** An upgrade adopts only what is "missing". */
   readonly kind: "missing" | "chosen" | "fixed";
 }
@@ -47,14 +47,14 @@ function kindOf(history: History, { name, isFixedAtCreation }: Switch): Differen
   return history.some(({ parameters }) => isSwitchedOn(parameters, name)) ? "chosen" : "missing";
 }
 
-function switchDifferences(history: History, application: ApplicationProfile): readonly Difference[] {
+function switchDifferences(history: History, application: ApplicationDefaults): readonly Difference[] {
   const [{ engine, parameters }] = history;
-  const wanted = { ...switchesOf("current", engine), ...application.parameters };
+  const wanted = { ...todaysSwitches(engine), ...application.parameters };
   return SWITCHES.filter(({ name }) => isSwitchedOn(wanted, name)).flatMap((row) => {
     const { name, absent } = row;
     const value = parameters[name] ?? absent;
-    const profile = wanted[name] ?? absent;
-    return value === profile ? [] : [{ name, value, profile, kind: kindOf(history, row) }];
+    const today = wanted[name] ?? absent;
+    return value === today ? [] : [{ name, value, today, kind: kindOf(history, row) }];
   });
 }
 
@@ -74,28 +74,28 @@ function windowDifferences(history: History): readonly Difference[] {
   // The window and the interval must fit each other, so a choice of one keeps both.
   if (!shrunk.includes("logWindow") || !shrunk.includes("checkpointInterval")) return [];
   return shrunk.flatMap((name) => {
-    const profile = PARAMETER_DEFAULTS[name];
-    const value = history[0].parameters[name] ?? profile;
-    return value === profile ? [] : [{ name, value, profile, kind: "missing" }];
+    const today = PARAMETER_DEFAULTS[name];
+    const value = history[0].parameters[name] ?? today;
+    return value === today ? [] : [{ name, value, today, kind: "missing" }];
   });
 }
 
-function rulesDifferences([cluster]: History, { appVersion: profile = 1 }: ApplicationProfile): readonly Difference[] {
+function rulesDifferences([cluster]: History, { appVersion: today = 1 }: ApplicationDefaults): readonly Difference[] {
   const value = cluster.appVersion ?? 1;
-  return value < profile ? [{ name: "appVersion", value, profile, kind: "missing" }] : [];
+  return value < today ? [{ name: "appVersion", value, today, kind: "missing" }] : [];
 }
 
-export function differencesOf(history: History, application: ApplicationProfile = {}): readonly Difference[] {
+export function differencesOf(history: History, application: ApplicationDefaults = {}): readonly Difference[] {
   const switches = switchDifferences(history, application);
   const staysClassic = switches.some(({ name, kind }) => name === "compactViewChange" && kind === "chosen");
   return [...rulesDifferences(history, application), ...switches, ...(staysClassic ? [] : windowDifferences(history))];
 }
 
-/** Describes a value that differs from the profile, with its consequence. */
-export function departureText({ name, value, profile }: Omit<Difference, "kind">): string {
-  if (name === "appVersion") return `the application's rules are older than version ${String(profile)}`;
+/** Describes a value that differs from that of a new cluster, with its consequence. */
+export function departureText({ name, value, today }: Omit<Difference, "kind">): string {
+  if (name === "appVersion") return `the application's rules are older than version ${String(today)}`;
   const without = SWITCHES.find((row) => row.name === name && row.absent === value)?.without;
-  return `${name}=${String(value)} instead of ${String(profile)}${without === undefined ? "" : `, so ${without}`}`;
+  return `${name}=${String(value)} instead of ${String(today)}${without === undefined ? "" : `, so ${without}`}`;
 }
 
 const REMARKS: Readonly<Record<Difference["kind"], string>> = {

@@ -25,7 +25,7 @@ export function withUpgrade(history: History, goal: Goal): Upgraded {
     .filter(({ name }) => given[name] === undefined)
     .filter(({ name }) => !keepsWindow || !WINDOW.some((part) => part === name));
   const missing = open.filter(({ kind }) => kind === "missing");
-  const { appVersion, ...adopted } = Object.fromEntries(missing.map(({ name, profile }) => [name, profile]));
+  const { appVersion, ...adopted } = Object.fromEntries(missing.map(({ name, today }) => [name, today]));
   return {
     goal: { ...goal, ...(typeof appVersion === "number" && { appVersion }), parameters: { ...parameters, ...adopted } },
     kept: open.filter(({ kind }) => kind !== "missing"),

@@ -196,7 +196,7 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
   )
     .option(
       "--upgrade",
-      "adopt the current profile and the newest rules, as far as this cluster can; --set and --app-version take precedence",
+      "adopt the parameters and the rules that a new cluster gets, as far as this cluster can; --set and --app-version take precedence",
     )
     .option(
       "--member <FILE>",

@@ -137,10 +137,10 @@ function upgradeCommand({ dir, cluster, key, passphraseFile }: ClientFlags, { na
   return [`${name} cluster plan upgrade.json --upgrade`, ...options].join(" ");
 }
 
-function profileText(differences: readonly Difference[], upgrade: string | undefined, output: Output): string {
+function differencesText(differences: readonly Difference[], upgrade: string | undefined, output: Output): string {
   if (differences.length === 0) return "";
   return [
-    `\n${output.style("yellow", "note")}: the cluster differs from the current profile, which new clusters get:`,
+    `\n${output.style("yellow", "note")}: the cluster differs from what a new cluster gets:`,
     ...differences.map((difference) => `  ${differenceText(difference)}`),
     ...(upgrade === undefined ? [] : [`One plan adopts what is missing: ${upgrade}`]),
   ].join("\n");
@@ -208,7 +208,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const human = `cluster ${cluster.name}: n = ${n}, ${tolerance}${reads}${history}\n\n${table(
     columns,
     reports.map((report) => row(report, head, cluster, context.output)),
-  )}\n\n${text}${storedText(reports, cluster)}${used}${warned}${noticed.join("")}${profileText(differences, upgrade, context.output)}`;
+  )}\n\n${text}${storedText(reports, cluster)}${used}${warned}${noticed.join("")}${differencesText(differences, upgrade, context.output)}`;
   context.output.result(
     {
       cluster: cluster.name,

@@ -5,7 +5,7 @@ import {
   defaultParameters,
   PARAMETER_DEFAULTS,
   quorums,
-  switchesOf,
+  todaysSwitches,
   traitsOf,
   WINDOW,
   type ClusterConfig,
@@ -48,23 +48,23 @@ function genesisLines({ genesis }: ClusterConfig): readonly string[] {
 
 type Departure = Omit<Difference, "kind">;
 
-/** Compares the rules and every parameter with what this program's `init` writes under the current profile. */
+/** Compares the rules and every parameter with what this program's `init` writes. */
 export function departuresOf(cluster: ClusterConfig, { newClusters }: Product): readonly Departure[] {
   const { replicas, f, engine, parameters } = cluster;
   const expected = {
     ...PARAMETER_DEFAULTS,
     ...defaultParameters(quorums(replicas.length, f), engine),
-    ...switchesOf("current", engine),
+    ...todaysSwitches(engine),
     ...Object.fromEntries(WINDOW.map((name) => [name, PARAMETER_DEFAULTS[name]])),
     ...newClusters?.parameters,
   };
   const compared = (Object.keys(expected) as (keyof Parameters)[]).map((name) => ({
     name,
     value: parameters[name] ?? PARAMETER_DEFAULTS[name],
-    profile: expected[name],
+    today: expected[name],
   }));
   const rules = differencesOf([cluster], newClusters).filter(({ name }) => name === "appVersion");
-  return [...rules, ...compared.filter(({ value, profile }) => value !== profile)];
+  return [...rules, ...compared.filter(({ value, today }) => value !== today)];
 }
 
 /** What a program has found in the genesis, as names and values. */
@@ -99,7 +99,7 @@ export function reviewText(
     ...(appHash === undefined
       ? []
       : [["rules file", `${appHash}; compare it with your own \`narses build\``] as const]),
-    ["parameters", `those of the current profile${departures.length === 0 ? "" : ", except:"}`],
+    ["parameters", `those of a new cluster${departures.length === 0 ? "" : ", except:"}`],
     ...departures.map((departure) => ["", departureText(departure)] as const),
     ...genesisLines(cluster).map((line, index) => [index === 0 ? "genesis" : "", line] as const),
     ...findings.map(([name, value]) => [visible(name), visible(value)] as const),

@@ -14,7 +14,7 @@ import {
   replicaId,
   seqNum,
   SIGNATURE_SUITE,
-  switchesOf,
+  todaysSwitches,
   toHex,
   view,
   type Block,
@@ -77,7 +77,7 @@ export function clusterConfig(options: FakeClusterOptions = {}): ClusterConfig {
     })),
     clients: options.clients ?? "open",
     clientKeys: options.clientKeys ?? [],
-    parameters: { ...DEFAULT_PARAMETERS, ...switchesOf("current", options.engine), ...options.parameters },
+    parameters: { ...DEFAULT_PARAMETERS, ...todaysSwitches(options.engine), ...options.parameters },
     genesis: null,
   };
 }

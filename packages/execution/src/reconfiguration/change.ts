@@ -4,10 +4,10 @@
  * slot.
  */
 import {
-  isAfter,
   primaryOf,
   seqNum,
   SWITCHES,
+  type SwitchName,
   view,
   type ClusterConfig,
   type Digest,
@@ -90,7 +90,9 @@ function firstViewAfter({ cluster, start }: CurrentEpoch, { replicas }: ClusterC
  */
 const notUnderstood = (): Uint8Array => rejected("CHANGE_INVALID", "the next configuration is not a valid one");
 
-const NEWER_PARAMETERS = SWITCHES.filter(({ since }) => isAfter(since, "0.2")).map(({ name }) => name);
+/** Stored blocks answer a change that names one of these switches like any other change. */
+const FIRST_SWITCHES: readonly SwitchName[] = ["orderedKeys", "leaseTicks"];
+const NEWER_PARAMETERS = SWITCHES.map(({ name }) => name).filter((name) => !FIRST_SWITCHES.includes(name));
 
 /** Returns whether the change names a setting that release 0.2 does not know and that the cluster does not use yet. */
 function addsNewerSetting({ config }: ClusterChange, cluster: ClusterConfig): boolean {

@@ -3,7 +3,6 @@ import {
   claimsOf,
   compactContents,
   epoch,
-  parametersOf,
   quorums,
   replicaId,
   requestId,
@@ -21,7 +20,6 @@ import {
   type Parameters,
   type PreparedCertificate,
   type PrePrepare,
-  type Profile,
   type Signed,
   type SignedBody,
   type SigningKey,
@@ -34,6 +32,7 @@ import {
 } from "@narses/core";
 import { deriveReplicaSeeds, hasher, sha256, signingKeyFromSeed, verifyingKey } from "@narses/crypto";
 import { clusterId as clusterIdOf, createCodec, encodePayload, type Codec } from "@narses/wire";
+import { parametersOf, type ReleaseName } from "../../../../test/support/old-parameters.ts";
 
 const seedOf = (name: string): Uint8Array => sha256(new TextEncoder().encode(name));
 
@@ -84,7 +83,7 @@ export interface TestCluster {
 export function testCluster(
   n = 4,
   options: {
-    readonly profile?: Profile;
+    readonly profile?: ReleaseName;
     readonly parameters?: Partial<Parameters>;
     readonly clients?: readonly SigningKey[];
     readonly genesis?: unknown;

@@ -2,15 +2,14 @@
 import {
   epoch,
   faultsTolerated,
-  parametersOf,
   replicaId,
   toHex,
   type ClusterConfig,
-  type Profile,
   type ReplicaInfo,
   type SigningKey,
 } from "@narses/core";
 import { sha256, signingKeyFromSeed } from "@narses/crypto";
+import { parametersOf, type ReleaseName } from "../../../../test/support/old-parameters.ts";
 
 export const keyOf = (name: string): SigningKey => signingKeyFromSeed(sha256(new TextEncoder().encode(name)));
 export const member = (index: number, name = `replica ${index}`): ReplicaInfo => ({
@@ -23,7 +22,7 @@ export const members = (n: number): readonly ReplicaInfo[] => Array.from({ lengt
 export const names = (n: number): readonly string[] => Array.from({ length: n }, (_, index) => `replica ${index}`);
 
 /** Builds a cluster with a checkpoint interval of 8 and a log window of 16. */
-export const clusterOf = (n: number, profile: Profile = "current"): ClusterConfig => ({
+export const clusterOf = (n: number, profile: ReleaseName = "current"): ClusterConfig => ({
   version: 1,
   name: "changes",
   epoch: epoch(0),

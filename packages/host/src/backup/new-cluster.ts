@@ -6,7 +6,6 @@
 import { join } from "node:path";
 import { Epochs } from "@narses/client";
 import {
-  isAfter,
   NarsesError,
   ORIGIN_REASON_LENGTH_MAX,
   originGenesis,
@@ -75,12 +74,10 @@ export function checkReason(reason: string): void {
 
 /**
  * The switches that a successor has only if the old cluster had them, so that the state keeps its layout and the
- * operations keep their results. Release 0.3 already gave `eventsOnce` to every successor.
+ * operations keep their results. Every successor gets `eventsOnce`.
  */
 const KEPT_OFF = Object.fromEntries(
-  SWITCHES.filter(({ since, isFixedAtCreation }) => isFixedAtCreation === true || isAfter(since, "0.3")).map(
-    ({ name, absent }) => [name, absent],
-  ),
+  SWITCHES.filter(({ name }) => name !== "eventsOnce").map(({ name, absent }) => [name, absent]),
 );
 
 /**

@@ -1,19 +1,11 @@
 /** Chooses the parameters of a new cluster: today's switches, and the caller's values on top of them. */
-import {
-  isAfter,
-  PARAMETER_DEFAULTS,
-  SWITCHES,
-  switchesOf,
-  WINDOW,
-  type EngineName,
-  type Parameters,
-} from "@narses/core";
+import { PARAMETER_DEFAULTS, todaysSwitches, WINDOW, type EngineName, type Parameters } from "@narses/core";
 
 export function newParameters(
   engine: EngineName | "pbft" | undefined,
   given: Partial<Parameters> = {},
 ): Partial<Parameters> {
-  const switches = switchesOf("current", engine);
+  const switches = todaysSwitches(engine);
   const compactViewChange = given.compactViewChange ?? switches.compactViewChange === true;
   // A window or an interval that is given alone must still fit the default of the other one.
   const isNormal = compactViewChange && (given.logWindow ?? given.checkpointInterval) === undefined;
@@ -21,9 +13,18 @@ export function newParameters(
   return { ...switches, ...window, ...given, compactViewChange };
 }
 
-/** Returns whether the default has changed since release 0.2 introduced `createCluster`. */
-export const isNewerDefault = (parameter: keyof Parameters): boolean =>
-  SWITCHES.some(
-    ({ name, since, current, isSetByApplications }) =>
-      name === parameter && isAfter(since, "0.2") && (current !== undefined || isSetByApplications === true),
-  );
+/** A stored cluster may lack these, although `createCluster` or an application's `init` sets them today. */
+const NEWER_DEFAULTS: readonly (keyof Parameters)[] = [
+  "eventsOnce",
+  "stateBits",
+  "checkpointRoots",
+  "workMax",
+  "idempotencyMs",
+  "compactViewChange",
+  "pageLog",
+  "executionVersion",
+  "pageSplitBytes",
+];
+
+/** Returns whether the same call may have given the parameter another default when it created a stored cluster. */
+export const isNewerDefault = (parameter: keyof Parameters): boolean => NEWER_DEFAULTS.includes(parameter);

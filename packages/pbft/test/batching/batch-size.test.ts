@@ -1,12 +1,12 @@
 /** Tests how much a primary keeps in flight, and whose bundles it picks. */
 import { expect, test } from "vitest";
-import { mintVerified, parametersOf, type Batch, type Bundle } from "@narses/core";
+import { mintVerified, TODAYS_PARAMETERS, type Batch, type Bundle } from "@narses/core";
 import { bench, bundle, configOf, WALL_MS } from "../support/helpers.ts";
 import { decisionOf, only, upTo } from "../support/steps.ts";
 
 /** Returns a primary whose slots finish one after another, each no earlier than `delayMs` after its proposal. */
 function primary(costMs: (bundle: Bundle) => number, delayMs = 0, parameters = {}) {
-  const b = bench(configOf(0, 4, { ...parametersOf("current"), ...parameters }));
+  const b = bench(configOf(0, 4, { ...TODAYS_PARAMETERS, ...parameters }));
   const slots: { batch: Batch; atMs: number }[] = [];
   let nowMs = 0;
   let executed = 0;

@@ -1,6 +1,6 @@
 /** Tests when a replica relays a large bundle, and what it relays at a rotation. */
 import { describe, expect, test } from "vitest";
-import { mintVerified, parametersOf, type Effect, type Parameters } from "@narses/core";
+import { mintVerified, TODAYS_PARAMETERS, type Effect, type Parameters } from "@narses/core";
 import {
   batchOf,
   type Bench,
@@ -18,7 +18,7 @@ import {
 import { sent } from "../support/changing.ts";
 import { backup, enter, only } from "../support/steps.ts";
 
-const DEFAULTS = parametersOf("current");
+const DEFAULTS = TODAYS_PARAMETERS;
 
 describe("large bundles", () => {
   const large = (name: string) => bundle(name, 1, 10_000);

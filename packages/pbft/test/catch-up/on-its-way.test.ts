@@ -1,10 +1,10 @@
 /** Tests that a peer's STATUS, which is one network delay old, draws no copies of what is still on its way. */
 import { expect, test } from "vitest";
-import { parametersOf, seqNum, type Batch, type Effect } from "@narses/core";
+import { seqNum, TODAYS_PARAMETERS, type Batch, type Effect } from "@narses/core";
 import { batchOf, type Bench, complaintOf, prepareSlot, statusOf, committedOf, WALL_MS } from "../support/helpers.ts";
 import { backup, decisionOf, executeTo, only, upTo } from "../support/steps.ts";
 
-const DEFAULTS = parametersOf("current");
+const DEFAULTS = TODAYS_PARAMETERS;
 const heavy = (seq: number): Batch => ({ ...batchOf(`${seq}`), bytes: new Uint8Array(20_000) });
 const messages = (effects: readonly Effect[]) => only("send", effects).map(({ message }) => message);
 

@@ -1,6 +1,6 @@
 /** Tests when a replica sends STATUS, and to whom. The interval is 5 ticks, so an idle replica waits for 50. */
 import { describe, expect, test } from "vitest";
-import { seqNum, TICK_MS, type Memory, type Parameters, type Profile } from "@narses/core";
+import { seqNum, TICK_MS, type Memory, type Parameters } from "@narses/core";
 import {
   batchOf,
   type Bench,
@@ -23,6 +23,7 @@ import {
   WALL_MS,
 } from "../support/helpers.ts";
 import { leave } from "../support/changing.ts";
+import type { ReleaseName } from "../../../../test/support/old-parameters.ts";
 
 const a = batchOf("a");
 const PARAMETERS = { statusIntervalTicks: 5, requestTimeoutTicks: 300 };
@@ -30,7 +31,7 @@ const PARAMETERS = { statusIntervalTicks: 5, requestTimeoutTicks: 300 };
 interface Setting {
   readonly n?: number;
   readonly self?: number;
-  readonly profile?: Profile;
+  readonly profile?: ReleaseName;
   readonly parameters?: Partial<Parameters>;
   readonly memory?: Memory;
 }

@@ -4,7 +4,6 @@ import {
   epoch,
   mintVerified,
   NULL_DIGEST,
-  parametersOf,
   quorums,
   replicaId,
   seqNum,
@@ -19,7 +18,6 @@ import {
   type LogRecord,
   type OrderingEngine,
   type PeerMessage,
-  type Profile,
   type Signed,
   type SignedBody,
   type StableCheckpoint,
@@ -29,11 +27,12 @@ import {
 import { describe, expect, test } from "vitest";
 import { createEngine } from "../../src/index.ts";
 import { BOTH_FORMS } from "../support/helpers.ts";
+import { parametersOf, type ReleaseName } from "../../../../test/support/old-parameters.ts";
 
 const K = 4;
 const L = 8;
 const root = (mark: number): Digest => digest(mark.toString(16).padStart(64, "0"));
-const configUnder = (profile: Profile): EngineConfig => ({
+const configUnder = (profile: ReleaseName): EngineConfig => ({
   self: replicaId(3),
   epoch: epoch(0),
   quorums: quorums(4),
@@ -89,7 +88,7 @@ const transferred = (s: StableCheckpoint): Input => ({ type: "transferred", stab
 function started(
   records: readonly LogRecord[] = [],
   executedSeq = 0,
-  profile: Profile = "current",
+  profile: ReleaseName = "current",
 ): { engine: OrderingEngine; first: readonly Effect[] } {
   const engine = createEngine(configUnder(profile), tools, { records, executedSeq: seqNum(executedSeq) });
   return { engine, first: engine.step({ type: "start", wallMs: 0 }) };
@@ -114,7 +113,7 @@ const adopted = (s: StableCheckpoint): readonly Effect[] => [
   { type: "truncate", seq: s.seq },
 ];
 /** A compact report promises the decisions of the executed slots, so they are made durable after a transfer. */
-const remembered = (profile: Profile, slots: readonly number[]): readonly Effect[] =>
+const remembered = (profile: ReleaseName, slots: readonly number[]): readonly Effect[] =>
   profile === "current"
     ? slots.map((seq) => ({ type: "persist", record: { type: "committed", certificate: committed(seq) }, lazy: false }))
     : [];

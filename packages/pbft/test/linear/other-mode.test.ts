@@ -1,6 +1,6 @@
 /** Tests Byzantine replicas that send the messages of a mode which the epoch does not use. The codec reads them all. */
 import { describe, expect, test } from "vitest";
-import type { NewView, PeerMessage, Profile, Signed, ViewChange } from "@narses/core";
+import type { NewView, PeerMessage, Signed, ViewChange } from "@narses/core";
 import {
   acts,
   batchOf,
@@ -20,6 +20,7 @@ import {
 } from "../support/helpers.ts";
 import { Net } from "../support/net.ts";
 import { leave } from "../support/changing.ts";
+import type { ReleaseName } from "../../../../test/support/old-parameters.ts";
 
 const a = batchOf("a");
 
@@ -88,7 +89,7 @@ describe("one Byzantine primary cannot fork the cluster", () => {
   }
 
   // Each form keeps its certificates in another place. A backup that looked in the wrong one would find slot 1 free.
-  test.each<readonly [string, Profile, Pick<NewView, "certificates">]>([
+  test.each<readonly [string, ReleaseName, Pick<NewView, "certificates">]>([
     ["a classic NEW-VIEW around compact reports", "current", {}],
     ["a compact NEW-VIEW without the claimed certificate", "current", { certificates: [] }],
     ["a compact NEW-VIEW around classic VIEW-CHANGEs", "0.3", { certificates: [] }],

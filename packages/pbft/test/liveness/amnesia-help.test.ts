@@ -1,11 +1,11 @@
 /** Tests for how long a backup changes views on behalf of a peer with amnesia that is still fetching the state. */
 import { expect, test } from "vitest";
-import { parametersOf, seqNum, view } from "@narses/core";
+import { seqNum, TODAYS_PARAMETERS, view } from "@narses/core";
 import { type Bench, statusOf, WALL_MS } from "../support/helpers.ts";
 import { backup, enter, stabilise } from "../support/steps.ts";
 
 const PEER = 2;
-const PARAMETERS = { ...parametersOf("current"), checkpointInterval: 2, logWindow: 4, pipelineDepth: 2 };
+const PARAMETERS = { ...TODAYS_PARAMETERS, checkpointInterval: 2, logWindow: 4, pipelineDepth: 2 };
 
 const amnesiaOf = (b: Bench, stableSeq: number) =>
   statusOf({ view: view(b.status().view), stableSeq: seqNum(stableSeq), viewChanges: Uint8Array.of(1 << PEER) });

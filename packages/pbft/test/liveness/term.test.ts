@@ -1,11 +1,11 @@
 /** Tests the terms of the primaries on a cluster of engines, with the default timeouts. */
 import { describe, expect, test } from "vitest";
-import { parametersOf, replicaId, type Bundle, type Input, type Parameters } from "@narses/core";
+import { replicaId, TODAYS_PARAMETERS, type Bundle, type Input, type Parameters } from "@narses/core";
 import { bundle, complaintOf, decideSlot, EPOCH, makeBatch, WALL_MS } from "../support/helpers.ts";
 import { type Delay, Net } from "../support/net.ts";
 import { backup, enter, upTo } from "../support/steps.ts";
 
-const DEFAULTS = parametersOf("current");
+const DEFAULTS = TODAYS_PARAMETERS;
 const SECOND = 100;
 
 const cluster = (delay: Delay = () => 1, parameters: Partial<Parameters> = {}, n = 4): Net =>

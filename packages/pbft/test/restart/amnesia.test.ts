@@ -11,7 +11,6 @@ import {
   type LogRecord,
   type Memory,
   type PeerMessage,
-  type Profile,
   type Recalled,
   type StableCheckpoint,
 } from "@narses/core";
@@ -42,6 +41,7 @@ import {
   viewChangeOf,
   vote,
 } from "../support/helpers.ts";
+import type { ReleaseName } from "../../../../test/support/old-parameters.ts";
 
 const NONCE: Digest = digest("5e".repeat(32));
 const GENESIS: StableCheckpoint = { seq: seqNum(0), root: configOf(1).genesisRoot, proof: [] };
@@ -50,7 +50,7 @@ const a = batchOf("a");
 const other = digestOf("other");
 
 const memoryBenchUnder =
-  (profile: Profile) =>
+  (profile: ReleaseName) =>
   (records: readonly LogRecord[], memory: Partial<Memory> = {}, executed = 0, self = 1): Bench =>
     bench(under(profile).configOf(self), { ...recoveredOf(executed, ...records), memory: { nonce: NONCE, ...memory } });
 const memoryBench = memoryBenchUnder("current");

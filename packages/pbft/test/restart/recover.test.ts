@@ -7,7 +7,6 @@ import {
   type LogRecord,
   type PreparedCertificate,
   type PrePrepare,
-  type Profile,
   type Recovered,
   type Signed,
 } from "@narses/core";
@@ -41,6 +40,7 @@ import {
   under,
   vote,
 } from "../support/helpers.ts";
+import type { ReleaseName } from "../../../../test/support/old-parameters.ts";
 
 const a = batchOf("a");
 const c = batchOf("c");
@@ -67,7 +67,7 @@ const proposed = (v: number, n: number, batch = a): LogRecord => ({
 });
 const prepared = (certificate: PreparedCertificate): LogRecord => ({ type: "prepared", certificate });
 const leftUnder =
-  (profile: Profile) =>
+  (profile: ReleaseName) =>
   (v: number, list: readonly PreparedCertificate[] = []): LogRecord => ({
     type: "view-left",
     view: view(v),

@@ -20,7 +20,6 @@ import {
   type OrderingEngine,
   type OwnMessage,
   type PeerMessage,
-  type Profile,
   type Recovered,
   type SeqNum,
   type Signed,
@@ -46,12 +45,13 @@ import {
   under,
   WALL_MS,
 } from "./helpers.ts";
+import type { ReleaseName } from "../../../../test/support/old-parameters.ts";
 
 /** The slot that decides the end of the epoch, which comes a window later. */
 const DECIDED_BY = 1;
 
 export interface World {
-  readonly profile?: Profile;
+  readonly profile?: ReleaseName;
   /** The replica under test. Replica 0 leads the first view. */
   readonly self: number;
   readonly logWindow: number;

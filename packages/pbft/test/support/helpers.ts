@@ -9,12 +9,12 @@ import {
   epoch,
   faultsTolerated,
   mintVerified,
-  parametersOf,
   primaryOf,
   quorums,
   replicaId,
   requestId,
   seqNum,
+  TODAYS_PARAMETERS,
   view,
   type Batch,
   type Bundle,
@@ -35,7 +35,6 @@ import {
   type PeerMessage,
   type PreparedCertificate,
   type PrePrepare,
-  type Profile,
   type Recovered,
   type ReplicaId,
   type Signed,
@@ -48,6 +47,7 @@ import {
   type Votes,
 } from "@narses/core";
 import { createEngine, selectProposals } from "../../src/index.ts";
+import { parametersOf, type ReleaseName } from "../../../../test/support/old-parameters.ts";
 
 export const EPOCH = epoch(0);
 export const WALL_MS = 1_700_000_000_000;
@@ -68,7 +68,7 @@ const SMALL = {
   batchDelayTicks: 0,
 };
 
-export const PARAMETERS: Parameters = { ...parametersOf("current"), ...SMALL };
+export const PARAMETERS: Parameters = { ...TODAYS_PARAMETERS, ...SMALL };
 
 export function makeBatch(e: typeof EPOCH, timestampMs: number, bundles: readonly Bundle[]): Batch {
   const digest = digestOf(`batch ${e} ${timestampMs} ${bundles.map((b) => b.digest).join(",")}`);
@@ -150,7 +150,7 @@ export const rootOf = (n: number): Digest => digestOf(`root ${n}`);
 
 // ── what depends on the profile ──
 
-/** The current profile has the compact view change. Release 0.3 is the last one with the classic view change. */
+/** A new cluster has the compact view change. Release 0.3 is the last one with the classic view change. */
 export const BOTH_FORMS = ["current", "0.3"] as const;
 
 /** A compact VIEW-CHANGE only claims its certificates, so the builders remember them here. */
@@ -197,7 +197,7 @@ export interface Builders {
   readonly leaving: (v: number, ...position: Position) => readonly Effect[];
 }
 
-export function under(profile: Profile): Builders {
+export function under(profile: ReleaseName): Builders {
   const isCompact = parametersOf(profile).compactViewChange === true;
   return {
     configOf: (self, n = 4, parameters = {}, f = faultsTolerated(n)) => ({

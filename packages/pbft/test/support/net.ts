@@ -17,7 +17,6 @@ import {
   type OwnMessage,
   type Parameters,
   type PeerMessage,
-  type Profile,
   type ReplicaId,
   type SeqNum,
   type Signed,
@@ -27,6 +26,7 @@ import {
 } from "@narses/core";
 import { createEngine } from "../../src/index.ts";
 import { bundle, digestOf, EPOCH, recoveredOf, rootOf, tools, under, WALL_MS } from "./helpers.ts";
+import type { ReleaseName } from "../../../../test/support/old-parameters.ts";
 
 /** Returns the ticks that a message takes, or undefined if it is lost. */
 export type Delay = (at: {
@@ -37,7 +37,7 @@ export type Delay = (at: {
 }) => number | undefined;
 
 export interface NetOptions {
-  readonly profile?: Profile;
+  readonly profile?: ReleaseName;
   readonly n?: number;
   readonly f?: number;
   readonly parameters?: Partial<Parameters>;

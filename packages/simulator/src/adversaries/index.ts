@@ -106,8 +106,8 @@ export const LINEAR_POLICY_NAMES = ["hoarding-collector", "false-collector"] as 
 /** These join the default policies only with the compact view change. */
 export const COMPACT_POLICY_NAMES = ["report-liar", "false-attachments", "false-grounds"] as const;
 
-/** These join the default policies only in a run that names a profile. */
-export const PROFILE_POLICY_NAMES = ["other-mode"] as const;
+/** These send the form of the view change that the epoch does not use. Every run may draw them. */
+export const OTHER_MODE_POLICY_NAMES = ["other-mode"] as const;
 
 /** Only the runs of the feature "leases" use these. */
 export const LEASE_POLICY_NAMES = ["deaf-primary", "misdating-primary"] as const;
@@ -116,7 +116,7 @@ export type PolicyName = (
   | typeof POLICY_NAMES
   | typeof LINEAR_POLICY_NAMES
   | typeof COMPACT_POLICY_NAMES
-  | typeof PROFILE_POLICY_NAMES
+  | typeof OTHER_MODE_POLICY_NAMES
   | typeof LEASE_POLICY_NAMES
 )[number];
 

@@ -2,12 +2,12 @@
  * Parsers for the values of flags. Each throws an error that lists the valid values, and the program turns it into
  * exit code 64.
  */
-import { isEngineName, profileNamed, type EngineName, type Profile } from "@narses/core";
+import { isEngineName, type EngineName } from "@narses/core";
 import {
   COMPACT_POLICY_NAMES,
   LINEAR_POLICY_NAMES,
   POLICY_NAMES,
-  PROFILE_POLICY_NAMES,
+  OTHER_MODE_POLICY_NAMES,
   type PolicyName,
 } from "../adversaries/index.ts";
 import { FAULT_KINDS, type FaultKind } from "../options.ts";
@@ -34,8 +34,6 @@ export function engine(text: string): EngineName | "pbft" {
   return text;
 }
 
-export const profile = (text: string): Profile => profileNamed(text, "--profile");
-
 export function depth(text: string): Depth {
   if (text !== "replica" && text !== "engine") throw new RangeError(`--depth must be replica or engine, got ${text}`);
   return text;
@@ -55,7 +53,7 @@ export function policies(text: string): readonly (PolicyName | "twins")[] {
     ...POLICY_NAMES,
     ...LINEAR_POLICY_NAMES,
     ...COMPACT_POLICY_NAMES,
-    ...PROFILE_POLICY_NAMES,
+    ...OTHER_MODE_POLICY_NAMES,
   ];
   return text.split(",").map((name) => {
     const found = known.find((one) => one === name);

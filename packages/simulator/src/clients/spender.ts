@@ -1,11 +1,11 @@
 /** A production client whose operations need about one budget of work, so that many are refused or deferred. */
-import { NarsesError } from "@narses/core";
+import { NarsesError, TODAYS_PARAMETERS } from "@narses/core";
 import type { Random } from "../base/random.ts";
 import { Violation } from "../base/violation.ts";
-import { WORK_BUDGET } from "../features/features.ts";
 import type { Spending } from "../replica/counter-app.ts";
 import type { ClientTask } from "./real-clients.ts";
 
+const { workMax: WORK_BUDGET = 0 } = TODAYS_PARAMETERS;
 const PAUSE_MEAN_US = 700_000;
 /** The store's calls cost less than this, so within this margin their exact price decides the result. */
 const MARGIN = 400;

@@ -1,5 +1,5 @@
 /**
- * Adds a run with costs to each seed that has the current profile and no faults. The seed's own run cannot show waste,
+ * Adds a run with costs to each seed that has neither features nor faults. The seed's own run cannot show waste,
  * because it has tiny bundles, scripted clients and arbitrary timeouts. With PBFT, a hostile run follows it, and
  * sometimes a run through a whole cycle of terms. Any engine sometimes gets a run with heavy and light clients.
  */
@@ -65,8 +65,8 @@ async function judged<Run>(result: SimResult, drawn: Run, run: (drawn: Run) => P
 
 /** Returns the result of a seed, changed to a failure if the seed has a run with costs and that run fails. */
 export async function withCostRun(result: SimResult): Promise<SimResult> {
-  const { seed, engine, profile, faults, oracles, quorums } = result.plan;
-  const applies = profile === "current" && faults === "none" && oracles === undefined && quorums.n > 1;
+  const { seed, engine, features, faults, oracles, quorums } = result.plan;
+  const applies = features === undefined && faults === "none" && oracles === undefined && quorums.n > 1;
   if (!applies) return result;
   const faultless = await judged(result, drawExperiment(result.plan), runFaultless);
   const has = (run: string): boolean => new Random(`seed ${seed}`).split(run).chance(LONG_RUN_CHANCE);

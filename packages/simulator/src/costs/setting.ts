@@ -41,7 +41,7 @@ export interface Setting {
   readonly protocol?: "pbft" | "linear" | "classic" | "raft" | "paxos";
   /** The default is 4. */
   readonly n?: number;
-  /** These replace parameters of the current profile. */
+  /** These replace parameters that a new cluster gets. */
   readonly parameters?: Partial<Parameters>;
   /** The default is a local network. */
   readonly distances?: Distances;

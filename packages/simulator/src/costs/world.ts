@@ -5,10 +5,10 @@ import { Epochs } from "@narses/client";
 import {
   defaultParameters,
   epoch,
-  parametersOf,
   quorums,
   replicaId,
-  switchesOf,
+  TODAYS_PARAMETERS,
+  todaysSwitches,
   type Block,
   type ClusterConfig,
   type Digest,
@@ -44,8 +44,8 @@ function clusterOf(
   const sizes = quorums(n, engine === undefined ? undefined : 0);
   const usual =
     protocol === "pbft" || protocol === "linear"
-      ? parametersOf("current")
-      : { ...defaultParameters(sizes, engine), ...switchesOf("current", engine), compactViewChange: false };
+      ? TODAYS_PARAMETERS
+      : { ...defaultParameters(sizes, engine), ...todaysSwitches(engine), compactViewChange: false };
   const isByParty = load.some(({ party }) => party !== undefined);
   return {
     version: 1,

@@ -105,9 +105,9 @@ export class ProcessBackend implements PageBackend<PageId> {
     };
   }
 
-  /** Returns the backend of the state store. A disk that has used the page log keeps using it. */
-  async withPageLog(isOn: boolean): Promise<PageBackend<PageId>> {
-    if (!this.latency.alive() || (!isOn && this.disk.pageFiles === undefined)) return this;
+  /** Returns the backend of the state store. */
+  async withPageLog(): Promise<PageBackend<PageId>> {
+    if (!this.latency.alive()) return this;
     // Each instance gets its own copy, so the unfinished work of an earlier one cannot reach the disk.
     const files = new MemoryFileSystem({}, this.disk.pageFiles?.contents());
     this.disk.pageFiles = files;

@@ -2,14 +2,13 @@
  * Draws the features of a run on top of its plan. Only the command line asks for them, and only for the built-in
  * counter. The seeds that tests, mutants and users' applications rely on therefore keep their runs.
  */
-import type { EngineName } from "@narses/core";
-import { COMPACT_POLICY_NAMES, LINEAR_POLICY_NAMES } from "../adversaries/index.ts";
+import { SWITCHES, type EngineName, type SwitchName } from "@narses/core";
+import { LINEAR_POLICY_NAMES } from "../adversaries/index.ts";
 import { drawAge } from "../age/age.ts";
 import type { Depth } from "../base/depth.ts";
 import { Random } from "../base/random.ts";
 import { planRun, type RunPlan, type SimOptions } from "../options.ts";
 import {
-  canSwitchOff,
   canSwitchOn,
   FEATURES,
   isEverOn,
@@ -29,19 +28,16 @@ export interface FeatureOptions extends SimOptions {
 
 /** Each run picks one of these as the probability of every feature, so some runs have none and some have most. */
 const DENSITIES = [0, 0.3, 0.5, 0.8] as const;
-/** New clusters have these features, so most runs have them too. */
-const USUAL: Partial<Record<Feature, number>> = { "work budget": 0.9, "compact view change": 0.85, "split pages": 0.7 };
+/** Only these reach the budget of work and split pages. Every new cluster has both, so most runs have them. */
+const USUAL: Partial<Record<Feature, number>> = { "expensive operations": 0.9, "small pages": 0.7 };
 const PAGE_SPLIT_BYTES = [64, 64, 96, 160, 512] as const;
 /** The probability that a reconfiguration switches a feature that the run has drawn. */
 const SWITCH_PROBABILITY = 0.7;
+/** The probability that an old epoch lacks a switch. Stored clusters have different sets of them. */
+const LACK_PROBABILITY = 0.7;
 
-const PBFT_ONLY: ReadonlySet<Feature> = new Set(["linear mode", "rotation", "leases", "compact view change"]);
-const PART_OF_ENGINE: ReadonlySet<Feature> = new Set([
-  "linear mode",
-  "rotation",
-  "one-second precision",
-  "compact view change",
-]);
+const PBFT_ONLY: ReadonlySet<Feature> = new Set(["linear mode", "rotation", "leases"]);
+const PART_OF_ENGINE: ReadonlySet<Feature> = new Set(["linear mode", "rotation", "one-second precision", "old epoch"]);
 
 /** Returns the features that exist at this depth and with this engine. */
 export const featuresOf = (depth: Depth, engine: EngineName | undefined): readonly Feature[] =>
@@ -73,16 +69,12 @@ function youngPlan(options: FeatureOptions, depth: Depth): RunPlan {
   if (options.drawsFeatures !== true || isControl) return plain;
   const plan = hasLeases ? withFaultyPrimary(plain) : plain;
   const features = drawFeatures(plan, options, depth, hasLeases);
-  const added = [
-    ...(isEverOn(features, "linear mode") ? LINEAR_POLICY_NAMES : []),
-    ...(isEverOn(features, "compact view change") ? COMPACT_POLICY_NAMES : []),
-  ];
-  const addsPolicies = !hasLeases && options.policies === undefined && added.length > 0;
+  const addsPolicies = !hasLeases && options.policies === undefined && isEverOn(features, "linear mode");
   return {
     ...plan,
     features,
     parameters: parametersIn(features, 0, plan.parameters),
-    ...(addsPolicies && { policies: [...new Set([...plan.policies, ...added])] }),
+    ...(addsPolicies && { policies: [...new Set([...plan.policies, ...LINEAR_POLICY_NAMES])] }),
     ...(isEverOn(features, "mirrors") && { mirrors: plan.mirrors ?? 1 }),
     // The clocks of correct replicas must agree within the precision of every epoch.
     ...(isEverOn(features, "one-second precision") && { clockSkewMaxMs: Math.min(plan.clockSkewMaxMs, ONE_SECOND_MS) }),
@@ -92,21 +84,21 @@ function youngPlan(options: FeatureOptions, depth: Depth): RunPlan {
 function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLeases: boolean): FeaturePlan {
   const random = new Random(`seed ${plan.seed}`).split("features");
   const density = random.pick(DENSITIES);
+  const changes = plan.changes ?? 0;
   const given: Partial<Record<Feature, boolean | undefined>> = {
     "linear mode": options.parameters?.linear,
     "checkpoint roots": options.parameters?.checkpointRoots,
-    "compact view change":
-      options.parameters?.compactViewChange ?? (plan.oracles?.includes("model") === false ? false : undefined),
     abandon: plan.oracles?.includes("receipts"),
     leases: hasLeases,
-    "work budget": plan.oracles === undefined ? undefined : false,
-    "idempotency keys": plan.oracles === undefined ? undefined : false,
+    "expensive operations": plan.oracles === undefined ? undefined : false,
+    "repeated operations": plan.oracles === undefined ? undefined : false,
     pruning: plan.oracles === undefined ? undefined : false,
     parties: plan.oracles === undefined ? options.parameters?.admitsByParty : false,
+    "small pages": options.parameters?.pageSplitBytes === undefined ? undefined : false,
+    "old epoch": plan.oracles === undefined && changes > 0 ? undefined : false,
     upgrade: options.upgrade,
     mirrors: options.mirrors === undefined ? undefined : options.mirrors > 0,
   };
-  const changes = plan.changes ?? 0;
   const epochs = Array.from({ length: changes + 1 }, (): Feature[] => []);
   for (const feature of featuresOf(depth, plan.engine)) {
     if (hasLeases && !WITH_LEASES.has(feature)) continue;
@@ -115,26 +107,41 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLease
     const states = drawStates(own, feature, changes, given[feature] === true);
     for (const [epoch, features] of epochs.entries()) if (states[epoch] === true) features.push(feature);
   }
+  const [first = []] = epochs;
   return {
     epochs,
     rotationCheckpoints: random.int(1, 3),
     reads: random.pick(["listed", "application"] as const),
     pageSplitBytes: random.pick(PAGE_SPLIT_BYTES),
+    ...(first.includes("old epoch") && { lacking: drawLacking(random.split("lacking"), plan, options, first) }),
   };
+}
+
+/** Draws the switches that an old epoch lacks. A switch that an option names keeps its value. */
+function drawLacking(
+  random: Random,
+  plan: RunPlan,
+  options: SimOptions,
+  features: readonly Feature[],
+): readonly SwitchName[] {
+  return SWITCHES.filter(({ name, current }) => {
+    if (current === undefined || plan.parameters[name] === undefined) return false;
+    if (options.parameters?.[name] !== undefined) return false;
+    // A client cannot repeat an operation without idempotency keys.
+    if (name === "idempotencyMs" && features.includes("repeated operations")) return false;
+    return name === "executionVersion" || random.chance(LACK_PROBABILITY);
+  }).map(({ name }) => name);
 }
 
 /** Draws whether a feature is on in each epoch. A feature that an option names is on as early as possible. */
 function drawStates(random: Random, feature: Feature, changes: number, isGiven: boolean): readonly boolean[] {
+  if (feature === "old epoch") return Array.from({ length: changes + 1 }, (_, epoch) => epoch === 0);
   if (!canSwitchOn(feature)) return Array.from({ length: changes + 1 }, () => true);
   if (feature === "upgrade") {
     const first = isGiven || changes < 2 || random.chance(SWITCH_PROBABILITY) ? 1 : 2;
     return Array.from({ length: changes + 1 }, (_, epoch) => epoch >= first);
   }
-  if (!canSwitchOff(feature)) {
-    const first = changes > 0 && random.chance(SWITCH_PROBABILITY) ? random.int(1, changes) : 0;
-    return Array.from({ length: changes + 1 }, (_, epoch) => epoch >= first);
-  }
-  let state = isGiven || changes === 0 || random.chance(USUAL[feature] ?? 0.5);
+  let state = isGiven || changes === 0 || random.chance(0.5);
   const states = [state];
   while (states.length <= changes) {
     if (random.chance(SWITCH_PROBABILITY)) state = !state;

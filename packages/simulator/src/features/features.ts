@@ -13,13 +13,12 @@ export const FEATURES = [
   "time limit",
   "abandon",
   "leases",
-  "work budget",
-  "idempotency keys",
-  "compact view change",
-  "page log",
-  "split pages",
+  "expensive operations",
+  "repeated operations",
+  "small pages",
   "pruning",
   "parties",
+  "old epoch",
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
@@ -29,53 +28,41 @@ export interface FeaturePlan {
   readonly epochs: readonly (readonly Feature[])[];
   /** The number of checkpoints that a view lasts while rotation is on. */
   readonly rotationCheckpoints: number;
-  /** The size above which pages are split. It is so small that the few keys of a run overflow them. */
+  /** The size above which small pages are split. The few keys of a run overflow it. */
   readonly pageSplitBytes?: number;
+  /** The switches of a new cluster that an old epoch lacks. The first reconfiguration adopts all that it can. */
+  readonly lacking?: readonly SwitchName[];
   /** The keys that may read while reading is restricted. */
   readonly reads: ReadRestriction;
 }
 
-/** The budget of the feature "work budget". It is so large that only operations that charge on purpose reach it. */
-export const WORK_BUDGET: number = 2 ** 30;
 export const ONE_SECOND_MS = 1_000;
 /** The maximum difference between the clocks of two replicas. The usual precision of timestamps covers it. */
 export const CLOCK_SKEW_MS_MAX = 50_000;
 
-/** The feature that draws each switch. The plan of a run decides the switches that have none. */
-export const FEATURE_OF: Readonly<Record<SwitchName, Feature | undefined>> = {
-  orderedKeys: undefined,
-  leaseTicks: undefined,
-  eventsOnce: undefined,
-  stateBits: undefined,
-  linear: "linear mode",
-  checkpointRoots: "checkpoint roots",
-  workMax: "work budget",
-  idempotencyMs: "idempotency keys",
-  compactViewChange: "compact view change",
-  pageLog: "page log",
-  executionVersion: undefined,
-  idempotencyKeysMax: undefined,
-  pageSplitBytes: "split pages",
-  admitsByParty: "parties",
+/** The features that turn on a switch which a new cluster does not get. */
+export const SWITCH_OF: Readonly<Partial<Record<Feature, SwitchName>>> = {
+  "linear mode": "linear",
+  "checkpoint roots": "checkpointRoots",
+  parties: "admitsByParty",
 };
-/** These values replace those of the current profile. */
-const SIMULATED: Partial<Parameters> = { workMax: WORK_BUDGET, idempotencyMs: 86_400_000 };
 
-/** These are not part of the configuration, so no reconfiguration starts or stops them. */
+/** No reconfiguration starts or stops these. */
 const FOR_THE_WHOLE_RUN: ReadonlySet<Feature> = new Set([
   "mirrors",
   "receipts",
   "time limit",
   "abandon",
   "leases",
-  "idempotency keys",
+  "expensive operations",
+  "repeated operations",
+  "small pages",
   "pruning",
 ]);
 
-export const canSwitchOn = (feature: Feature): boolean => !FOR_THE_WHOLE_RUN.has(feature);
-/** A cluster never returns to older rules, or to pages that are not split. */
-export const canSwitchOff = (feature: Feature): boolean =>
-  canSwitchOn(feature) && feature !== "upgrade" && feature !== "split pages";
+/** A cluster never returns to an old epoch, or to older rules of its application. */
+export const canSwitchOn = (feature: Feature): boolean => !FOR_THE_WHOLE_RUN.has(feature) && feature !== "old epoch";
+export const canSwitchOff = (feature: Feature): boolean => !FOR_THE_WHOLE_RUN.has(feature) && feature !== "upgrade";
 
 export const isOn = (plan: FeaturePlan | undefined, feature: Feature, epoch: number): boolean =>
   plan?.epochs[epoch]?.includes(feature) === true;
@@ -90,8 +77,8 @@ export const hasSlowOperation = (plan: FeaturePlan | undefined): boolean =>
 export const isAudited = (plan: FeaturePlan | undefined): boolean =>
   isOn(plan, "receipts", 0) ||
   hasSlowOperation(plan) ||
-  isEverOn(plan, "work budget") ||
-  isOn(plan, "idempotency keys", 0);
+  isOn(plan, "expensive operations", 0) ||
+  isOn(plan, "repeated operations", 0);
 
 /** Returns the parameters with the features of this epoch switched on, and all other features switched off. */
 export function parametersIn(plan: FeaturePlan | undefined, epoch: number, parameters: Parameters): Parameters {
@@ -101,16 +88,20 @@ export function parametersIn(plan: FeaturePlan | undefined, epoch: number, param
     rotationCheckpoints: isOn(plan, "rotation", epoch) ? plan.rotationCheckpoints : 0,
     timestampPrecisionMs: isOn(plan, "one-second precision", epoch) ? ONE_SECOND_MS : CLOCK_SKEW_MS_MAX,
   };
-  const { pageSplitBytes } = plan;
-  const simulated = { ...SIMULATED, ...(pageSplitBytes !== undefined && { pageSplitBytes }) };
-  for (const { name, current = true } of SWITCHES) {
-    const feature = FEATURE_OF[name];
-    if (feature === undefined) continue;
+  for (const feature of FEATURES) {
+    const name = SWITCH_OF[feature];
+    if (name === undefined) continue;
     // A configuration leaves out a switch while it is off.
     delete next[name];
-    if (isOn(plan, feature, canSwitchOn(feature) ? epoch : 0))
-      Object.assign(next, { [name]: simulated[name] ?? current });
+    if (isOn(plan, feature, epoch)) Object.assign(next, { [name]: true });
   }
+  for (const { name, current, isFixedAtCreation } of SWITCHES) {
+    if (plan.lacking?.includes(name) !== true) continue;
+    delete next[name];
+    if (!isOn(plan, "old epoch", epoch) && isFixedAtCreation !== true) Object.assign(next, { [name]: current });
+  }
+  if (next.pageSplitBytes !== undefined && isOn(plan, "small pages", 0))
+    Object.assign(next, { pageSplitBytes: plan.pageSplitBytes });
   return next.linear === true ? { ...next, fastReads: false } : next;
 }
 
@@ -126,10 +117,12 @@ export function describeFeatures({
   reads,
   rotationCheckpoints,
   pageSplitBytes,
+  lacking = [],
 }: FeaturePlan): readonly string[] {
   const details: Partial<Record<Feature, string>> = {
     rotation: ` (every ${rotationCheckpoints} checkpoints)`,
-    "split pages": ` (above ${pageSplitBytes} bytes)`,
+    "small pages": ` (split above ${pageSplitBytes} bytes)`,
+    "old epoch": ` (without ${lacking.join(", ")})`,
     "restricted reading": ` (${reads})`,
   };
   const describe = (feature: Feature): string => feature + (details[feature] ?? "");

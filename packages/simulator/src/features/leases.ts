@@ -17,8 +17,7 @@ export const WITH_LEASES: ReadonlySet<Feature> = new Set([
   "restricted reading",
   "mirrors",
   "receipts",
-  "work budget",
-  "compact view change",
+  "expensive operations",
 ]);
 
 const LEASES_PROBABILITY = 0.6;

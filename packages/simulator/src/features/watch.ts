@@ -2,13 +2,13 @@
  * Counts the features that really occurred in a run, judging by what correct replicas did and by the configurations
  * that they reached. Each counter rises at most once, so the sum over a campaign is a number of runs.
  */
-import { isSwitchedOn, SWITCHES, type Digest, type Effect } from "@narses/core";
+import { isSwitchedOn, type Digest, type Effect } from "@narses/core";
 import type { Coverage } from "../coverage/coverage.ts";
 import type { SimBlock } from "../engine/app.ts";
 import type { EpochBook, EpochSettings } from "../epochs/book.ts";
 import type { Oracle, Watched } from "../oracles/oracle.ts";
 import { UPGRADED_EVENT } from "../replica/counter-app.ts";
-import { FEATURE_OF, FEATURES, isEverOn, isOn, ONE_SECOND_MS, type Feature, type FeaturePlan } from "./features.ts";
+import { FEATURES, isEverOn, isOn, ONE_SECOND_MS, SWITCH_OF, type Feature, type FeaturePlan } from "./features.ts";
 
 export const MEASURES = ["drawn", "occurred", "combined", "switched on", "switched off"] as const;
 export type Measure = (typeof MEASURES)[number];
@@ -21,12 +21,13 @@ const SETTINGS: Partial<Record<Feature, (settings: EpochSettings) => boolean>> =
   "one-second precision": ({ parameters }) => parameters.timestampPrecisionMs === ONE_SECOND_MS,
   "restricted reading": ({ reads }) => reads !== undefined,
   upgrade: ({ appVersion = 1 }) => appVersion > 1,
+  "old epoch": ({ parameters }) => !isSwitchedOn(parameters, "executionVersion"),
 };
 
 /** Returns whether the configuration of an epoch allows the feature. */
 function isAllowed(feature: Feature, settings: EpochSettings): boolean {
-  const row = SWITCHES.find(({ name }) => FEATURE_OF[name] === feature);
-  return row === undefined ? (SETTINGS[feature]?.(settings) ?? true) : isSwitchedOn(settings.parameters, row.name);
+  const name = SWITCH_OF[feature];
+  return name === undefined ? (SETTINGS[feature]?.(settings) ?? true) : isSwitchedOn(settings.parameters, name);
 }
 
 export class FeatureWatch implements Oracle {
@@ -61,8 +62,6 @@ export class FeatureWatch implements Oracle {
     const settings = this.book.ofNode(replica.epoch);
     if (effect.type === "view-left" && effect.code === "ROTATION") this.occurred("rotation", settings);
     if (effect.type === "view-left" && this.hasLeases) this.occurred("leases", settings);
-    if (effect.type === "view-entered") this.occurred("compact view change", settings);
-    if (effect.type === "checkpoint") this.occurred("page log", this.book.at(effect.seq));
     if (effect.type === "send" && effect.message.type === "prepared") this.occurred("linear mode", settings);
   }
 
@@ -74,6 +73,7 @@ export class FeatureWatch implements Oracle {
     if (!hasRaisedCounter) return;
     const settings = this.book.at(header.seq);
     this.occurred("one-second precision", settings);
+    this.occurred("old epoch", settings);
     if (header.stateRoot === lastBlock?.stateRoot) this.occurred("checkpoint roots", settings);
     if (results.some((line) => line.includes(UPGRADED_EVENT))) this.occurred("upgrade", settings);
     for (const feature of this.seen.get(settings.number - 1) ?? [])

@@ -72,7 +72,7 @@ export async function simulateFork(seed: number): Promise<ForkRun> {
   const cast = random.pick(CASTS);
   const deviation: Deviation = { fromSeq: random.int(1, 20), of: random.pick(["result", "state"] as const) };
   const parameters = { checkpointInterval: 64, logWindow: 128, heartbeatTicks: 0 };
-  const plan = planRun({ ...cast, seed, profile: "current", faults: "none", changes: 0, oracles: [], parameters });
+  const plan = planRun({ ...cast, seed, faults: "none", changes: 0, oracles: [], parameters });
   const world = new ForkWorld(plan, deviation);
   const nodes = Array.from({ length: cast.n }, (_, id) => world.addNode(replicaId(id), "", "none") as ReplicaNode);
   const shuffled = random.shuffle(nodes);

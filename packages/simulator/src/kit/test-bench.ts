@@ -7,13 +7,13 @@ import {
   epoch,
   fromHex,
   NULL_DIGEST,
-  parametersOf,
   requestId,
   rulesAt,
   rulesFolderOf,
   seqNum,
   sessionNumber,
   SESSIONS_PER_ANCHOR,
+  TODAYS_PARAMETERS,
   toHex,
   versionOf,
   view,
@@ -293,7 +293,7 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
   options: TestBenchOptions = {},
 ): Promise<TestBench<Op, Result, Question, Answer, Types> & { readonly work: number }> {
   const { workMax, snapshot, guard = true } = options;
-  const parameters = { ...parametersOf("current"), ...(workMax !== undefined && { workMax }) };
+  const parameters = { ...TODAYS_PARAMETERS, ...(workMax !== undefined && { workMax }) };
   if (guard && rulesFolderOf(app) === undefined) warnOfSource();
   const running: Application = guard ? guardWith(app as Application, { refusesUnknown: true }) : app;
   if (snapshot !== undefined && (options.genesis ?? options.version) !== undefined)

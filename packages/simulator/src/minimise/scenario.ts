@@ -2,6 +2,7 @@
  * The scenario file, which stores every random decision of a failing run as data. It replays without a random
  * generator, on any version of Node.
  */
+import { DEFAULT_PARAMETERS } from "@narses/core";
 import type { Application } from "../application.ts";
 import { ToolError } from "../cli/tool-error.ts";
 import { planRun, type RunPlan } from "../options.ts";
@@ -76,7 +77,9 @@ export function parseScenario(text: string, name: string): Scenario {
   }
   if (value.plan === undefined || value.decisions === undefined || value.expect === undefined)
     throw new ToolError("SCENARIO_INVALID", `${name} lacks one of the fields plan, decisions and expect`);
-  const missing = firstMissing(planRun({ seed: 1, changes: 0 }), value.plan, "plan");
+  // This plan has none of the optional fields, and no switch.
+  const needed = { ...planRun({ seed: 1, faults: "none", changes: 0 }), parameters: DEFAULT_PARAMETERS };
+  const missing = firstMissing(needed, value.plan, "plan");
   if (missing !== undefined) {
     throw new ToolError(
       "SCENARIO_INVALID",

@@ -320,7 +320,7 @@ export class ReplicaNode implements SimNode {
     const { checkpointRoots, pageSplitBytes } = parts.cluster.parameters;
     const cacheBytes =
       checkpointRoots === true || pageSplitBytes !== undefined ? caches.pick([0, 2_048, 1 << 20]) : undefined;
-    const backend = await instance.backend.withPageLog(parts.cluster.parameters.pageLog === true);
+    const backend = await instance.backend.withPageLog();
     const state = await openStateOver({ hasher, bucketBits: options.bucketBits, cacheBytes }, backend);
     const blocks = new ProcessBlocks(disk, parts.codec, latency, (first, last) => world.onRemoval(this, first, last));
     if (!instance.process.alive) return never();

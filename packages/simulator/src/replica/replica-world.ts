@@ -171,7 +171,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   }
 
   onSubpage({ epoch }: Pick<ReplicaNode, "epoch">): void {
-    this.features?.occurred("split pages", this.book.ofNode(epoch));
+    this.features?.occurred("small pages", this.book.ofNode(epoch));
   }
 
   onRemoval(node: ReplicaNode, first: number, last: number): void {

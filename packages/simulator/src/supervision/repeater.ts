@@ -22,7 +22,7 @@ export const repeatKeys =
         if (first === undefined) return;
         if (first !== outcome)
           throw new Violation("safety", "real-client", `idempotency key ${key} gave ${first}, and then ${outcome}`);
-        world.features?.occurred("idempotency keys", world.book.at(seq));
+        world.features?.occurred("repeated operations", world.book.at(seq));
       } catch (error) {
         if (!(error instanceof NarsesError && EXCUSES.includes(error.data["code"] ?? error.code))) throw error;
       }

@@ -2,7 +2,7 @@
 import type { ClientTask } from "../clients/real-clients.ts";
 import { repeatKeys } from "./repeater.ts";
 import { spendWork } from "../clients/spender.ts";
-import { isEverOn, isOn } from "../features/features.ts";
+import { isOn } from "../features/features.ts";
 import type { World } from "../world.ts";
 import { audit, ignoreFailure } from "./auditor.ts";
 import { Operator } from "./operator.ts";
@@ -30,16 +30,16 @@ const fetchReceipts =
 export function tasksOf(world: World, limit: TimeLimit | undefined): readonly ClientTask[] {
   const tasks = isOn(world.plan.features, "receipts", 0) ? [fetchReceipts(world)] : [];
   if (limit !== undefined) tasks.push((client, sleep) => new Operator(world, limit, client).run(sleep));
-  if (isEverOn(world.plan.features, "work budget")) {
+  if (isOn(world.plan.features, "expensive operations", 0)) {
     tasks.push(
       spendWork({
         random: world.random.split("spender"),
         isHealed: () => world.healed,
         hasBudget: (seq) => world.book.at(seq).parameters.workMax !== undefined,
-        onRefused: (seq) => world.features?.occurred("work budget", world.book.at(seq)),
+        onRefused: (seq) => world.features?.occurred("expensive operations", world.book.at(seq)),
       }),
     );
   }
-  if (isOn(world.plan.features, "idempotency keys", 0)) tasks.push(repeatKeys(world));
+  if (isOn(world.plan.features, "repeated operations", 0)) tasks.push(repeatKeys(world));
   return tasks;
 }

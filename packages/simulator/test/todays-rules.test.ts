@@ -1,5 +1,5 @@
 /** The bench and the simulation of an application follow the rules of the cluster that `init` creates. */
-import { defineStateMachine, switchesOf } from "@narses/core";
+import { defineStateMachine, todaysSwitches } from "@narses/core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Random } from "../src/base/random.ts";
 import { policyId } from "../src/coverage/catalogue.ts";
@@ -58,6 +58,12 @@ describe("a simulation", () => {
     },
   );
 
+  test("of the built-in counter has the switches of a new cluster, and refuses the name of other rules", () => {
+    expect(planRun({ seed: 1 }).parameters).toMatchObject(todaysSwitches());
+    expect(planRun({ seed: 1, profile: "current" })).toEqual(planRun({ seed: 1 }));
+    expect(() => planRun({ seed: 1, profile: "0.3" as "current" })).toThrow(/pass `parameters`/);
+  });
+
   test("agrees with the replicas on the last unit of a budget", async () => {
     const bench = await createTestBench(app);
     bench.apply({ keys: 2 });
@@ -85,14 +91,14 @@ describe("a simulation", () => {
     );
   });
 
-  test.each([undefined, "raft"] as const)("with the engine %s keeps its profile in later epochs", (engine) => {
-    const plan = planRun({ seed: 1, profile: "current", ...(engine && { engine }) });
-    expect(drawNextParameters(new Random("next"), plan.parameters, plan)).toMatchObject(switchesOf("current", engine));
+  test.each([undefined, "raft"] as const)("with the engine %s keeps its switches in later epochs", (engine) => {
+    const plan = planRun({ seed: 1, ...(engine && { engine }) });
+    expect(drawNextParameters(new Random("next"), plan.parameters, plan)).toMatchObject(todaysSwitches(engine));
   });
 
-  test.each(["current", "0.3"] as const)("under profile %s survives the messages of the other mode", (profile) => {
+  test.each([true, false])("with compactViewChange %s survives the messages of the other mode", (compactViewChange) => {
     const options = {
-      profile,
+      parameters: { compactViewChange },
       n: 4,
       faults: "network",
       byzantine: 1,
