@@ -26,6 +26,30 @@ function clusterOf(profile: ReleaseName, chosen: Partial<Parameters> = {}, n = 4
 const upgraded = (history: History, goal: Goal = {}) =>
   nextConfig(history[0], withUpgrade(history, { upgrade: true, ...goal }).goal);
 
+describe("a plan", () => {
+  test.each([
+    ["executionVersion", 1],
+    ["eventsOnce", false],
+    ["pageLog", false],
+    ["pageSplitBytes", 0],
+    ["idempotencyMs", 0],
+    ["workMax", 0],
+    ["workMax", undefined],
+  ] as const)("cannot return to %s=%s, but leaves an old cluster with it", (name, value) => {
+    const goal = { parameters: { [name]: value, batchDelayTicks: 1 } };
+    expect(() => nextConfig(clusterOf("current"), goal)).toThrow(
+      expect.objectContaining({ code: "CONFIG_INVALID", data: { field: `parameters.${name}` } }),
+    );
+    const old = clusterOf("0.2");
+    expect(nextConfig(old, goal).parameters).toEqual({ ...old.parameters, batchDelayTicks: 1 });
+  });
+
+  test("can choose the classic view change", () => {
+    const { parameters } = nextConfig(clusterOf("current"), { parameters: { compactViewChange: false } });
+    expect(parameters).toEqual({ ...TODAYS_PARAMETERS, compactViewChange: undefined });
+  });
+});
+
 describe("an upgrade", () => {
   test.each([
     ["0.2", 4],

@@ -303,6 +303,7 @@ export {
 } from "./protocol/idempotency.ts";
 export { claimsOf, compactContents, reportOf, type Reporting } from "./protocol/report.ts";
 export { HELD_ENTRY_BYTES, ownBytes, ownText } from "./values/held.ts";
+export { refuseOldValues, REQUIRED_SWITCHES } from "./config/old-values.ts";
 export { isSwitchedOn, SWITCHES, todaysSwitches, type Switch, type SwitchName } from "./config/switches.ts";
 export { isAfter, OLDEST_PEER, RELEASE, RELEASES, type Release } from "./config/releases.ts";
 export { adviceOn } from "./application/work-advice.ts";

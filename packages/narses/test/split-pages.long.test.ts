@@ -78,7 +78,7 @@ test("a cluster whose page is full adopts the rule, and then proves, transfers, 
   await site.change("old", "--upgrade");
   expect(statSync(site.path("old/cluster.json")).size).toBeLessThan(50_000);
   await site.expectOutput(
-    "cluster plan @off.plan --dir @old --set pageSplitBytes=0",
+    "cluster plan @off.plan --dir @old --set pageSplitBytes=4096",
     3,
     /cannot change once it is set/,
   );

@@ -6,6 +6,7 @@ import {
   faultsTolerated,
   invalidOption,
   oldestVersionOf,
+  refuseOldValues,
   replicaId,
   traitsOf,
   withParameters,
@@ -108,7 +109,7 @@ function rulesOf(current: Approval, { app, appVersion }: Goal): Approval {
 
 /**
  * Returns the configuration of the epoch after `current`.
- * @throws AdminError for an invalid option.
+ * @throws AdminError for an invalid option, and NarsesError CONFIG_INVALID for a return to old rules.
  */
 export function nextConfig({ moved, reads: currentReads, ...current }: ClusterConfig, goal: Goal): ClusterConfig {
   const joining = goal.members ?? [];
@@ -130,6 +131,8 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
   const chosen = goal.clients && { admitsByParty: goal.clients === "application" };
   if (clients === "listed" || reads === "listed")
     keys.push(...joining.flatMap((member) => ("version" in member ? clientKeysOf(member) : [])));
+  const parameters = withParameters(DEFAULT_PARAMETERS, { ...current.parameters, ...chosen, ...goal.parameters });
+  refuseOldValues(parameters, current.parameters);
   return {
     ...rest,
     ...(admins !== undefined && admins !== "replicas" && { admins }),
@@ -144,6 +147,6 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
     ...rulesOf(current, goal),
     clients,
     clientKeys: [...new Set(keys)],
-    parameters: withParameters(DEFAULT_PARAMETERS, { ...current.parameters, ...chosen, ...goal.parameters }),
+    parameters,
   };
 }

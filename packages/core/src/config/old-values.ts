@@ -1,0 +1,33 @@
+/**
+ * Keeps the tools from writing rules that only stored clusters have. `checkParameters` cannot do that, because it runs
+ * inside blocks and must accept what it has accepted.
+ */
+import { NarsesError } from "../errors/errors.ts";
+import type { Parameters } from "./parameters.ts";
+import { isSwitchedOn, SWITCHES, type SwitchName } from "./switches.ts";
+
+/** The other switches are choices. */
+export const REQUIRED_SWITCHES: readonly SwitchName[] = [
+  "eventsOnce",
+  "workMax",
+  "idempotencyMs",
+  "pageLog",
+  "executionVersion",
+  "pageSplitBytes",
+];
+
+/**
+ * Checks the parameters of a new cluster, or those that a plan puts in the place of `before`.
+ * @throws NarsesError CONFIG_INVALID if a required switch is off, unless it was off before.
+ */
+export function refuseOldValues(parameters: Parameters, before?: Parameters): void {
+  for (const { name, absent, current, without } of SWITCHES) {
+    if (!REQUIRED_SWITCHES.includes(name) || isSwitchedOn(parameters, name)) continue;
+    if (before !== undefined && !isSwitchedOn(before, name)) continue;
+    throw new NarsesError(
+      "CONFIG_INVALID",
+      `${name}=${absent} is an old rule that no cluster can choose, because ${without}; a new cluster has ${current}`,
+      { field: `parameters.${name}` },
+    );
+  }
+}
