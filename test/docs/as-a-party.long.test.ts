@@ -3,7 +3,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
-import { setFlagsAsOf } from "../support/old-parameters.ts";
+import { rewriteParameters } from "../support/old-cluster.ts";
+import { switchesAsOf } from "../support/old-parameters.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { reservePorts } from "../support/ports.ts";
 import { Follower, type Edit } from "./follower.ts";
@@ -101,7 +102,8 @@ test("four parties found and administer a ledger, replace a party and restore a 
   }
   // The page on administration names its accounts without a bank's prefix.
   const names: Edit = ["--strict", "--strict --grant acme=alice --grant acme=carol"];
-  await reader.follow("init founding", ["init founding", `init founding ${setFlagsAsOf("0.3")}`], names).ends();
+  await reader.follow("init founding", names).ends();
+  rewriteParameters(join(reader.directory, "founding/cluster.json"), switchesAsOf("0.3"));
   await Promise.all([...staying, "delta"].map((party) => joinAndStart(party, "acme")));
   for (const command of ["--opening 100.00", "create DE23", "30.00 EUR", "plan upgrade.json"])
     await reader.follow(command).ends();

@@ -2,10 +2,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { RELEASE } from "@narses/core";
-import { connect, createCluster, defineStateMachine, silentLogger, startReplica } from "narses";
+import { connect, defineStateMachine, silentLogger, startReplica } from "narses";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { recordingLogger } from "../../packages/runtime/test/support/fakes.ts";
 import { temporaryDirectory } from "../support/directories.ts";
+import { createOldCluster } from "../support/old-cluster.ts";
 import { switchesAsOf } from "../support/old-parameters.ts";
 import { reservePorts } from "../support/ports.ts";
 import { eventually } from "../support/wait.ts";
@@ -25,7 +26,7 @@ const app = defineStateMachine({
 /** Every release can read the file of this cluster, so only the handshake can refuse a program. */
 async function oldestCluster(replicas: number) {
   const [port = 0] = await reservePorts(replicas);
-  return createCluster(join(temporaryDirectory(), "cluster"), { replicas, port, parameters: switchesAsOf("0.1") });
+  return createOldCluster(join(temporaryDirectory(), "cluster"), { replicas, port, parameters: switchesAsOf("0.1") });
 }
 
 async function started(start: typeof startReplica, home: string) {

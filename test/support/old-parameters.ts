@@ -40,9 +40,3 @@ export function switchesAsOf(release: ReleaseName): Partial<Parameters> {
   const off = SWITCHES.filter(({ current }) => current !== undefined).map(({ name, absent }) => [name, absent]);
   return { ...Object.fromEntries(off), ...switchesOf(release) };
 }
-
-/** Returns the same switches as options of `init`. */
-export const setFlagsAsOf = (release: ReleaseName): string =>
-  Object.entries(switchesAsOf(release))
-    .map(([name, value]) => `--set ${name}=${value}`)
-    .join(" ");

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { clientsChoiceOf, DEFAULT_PARAMETERS } from "@narses/core";
 import { fingerprintOf, loadCluster, loadMember } from "@narses/host";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { rewriteParameters } from "../../../test/support/old-cluster.ts";
 import { checkClock } from "../src/doctor/peers.ts";
 import { Site } from "./site.ts";
 
@@ -65,7 +66,8 @@ test("a party refuses a file that lacks its key, moves its replica or differs fr
 test("the review lists every difference from a new cluster, also a switch that the file omits", async () => {
   await site.ok(`init @usual ${BOTH}`);
   expect(await site.ok("member review @a --cluster @usual/cluster.json")).toHaveProperty("differences", []);
-  await site.ok(`init @all ${BOTH} --set workMax=0 --set sessionsMax=9`);
+  await site.ok(`init @all ${BOTH} --set sessionsMax=9`);
+  rewriteParameters(site.path("all/cluster.json"), { workMax: 0 });
   await site.expectOutput("member review @a --cluster @all/cluster.json", 0, /sessionsMax=9 .*\n +workMax=0 /);
 });
 

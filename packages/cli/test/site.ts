@@ -3,15 +3,10 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { StateMachine } from "@narses/core";
-import {
-  createCluster,
-  startReplica,
-  type CreateClusterOptions,
-  type ReplicaOptions,
-  type RunningReplica,
-} from "@narses/host";
+import { startReplica, type CreateClusterOptions, type ReplicaOptions, type RunningReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
 import { expect } from "vitest";
+import { createOldCluster } from "../../../test/support/old-cluster.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../../narses/src/command-line.ts";
 import { withConnection } from "../src/connection.ts";
@@ -86,7 +81,7 @@ export class Site {
   async createCluster(options: CreateClusterOptions = {}, settings: object = {}): Promise<void> {
     const patience = options.engine === undefined && { requestTimeoutTicks: 6_000, disconnectTimeoutTicks: 6_000 };
     const parameters = { checkpointInterval: 8, logWindow: 16, pipelineDepth: 2, ...patience, ...options.parameters };
-    const { homes, clusterPath } = await createCluster(this.path("old"), {
+    const { homes, clusterPath } = await createOldCluster(this.path("old"), {
       port: await this.port(),
       ...options,
       parameters,

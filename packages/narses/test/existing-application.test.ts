@@ -10,7 +10,6 @@ import { applyPlan, planChange, saveSnapshot, signPlan } from "../src/admin.ts";
 import {
   AppRejection,
   connect,
-  createCluster,
   cursorText,
   defineStateMachine,
   parseCursor,
@@ -24,6 +23,7 @@ import {
   type EventCursor,
   type RunningReplica,
 } from "../src/index.ts";
+import { createOldCluster } from "../../../test/support/old-cluster.ts";
 
 const app = defineStateMachine({
   apply(value: unknown, { store, emit }) {
@@ -44,7 +44,7 @@ async function start({ homes, clusterPath, adminKeyPath }: CreatedCluster) {
 async function found(name: string, options: CreateClusterOptions = {}) {
   const parameters = { checkpointInterval: 4, logWindow: 16, pipelineDepth: 2, ...options.parameters };
   return start(
-    await createCluster(join(directory, name), { replicas: 1, port: await freePorts(4), ...options, parameters }),
+    await createOldCluster(join(directory, name), { replicas: 1, port: await freePorts(4), ...options, parameters }),
   );
 }
 

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { freePorts } from "@narses/cli";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
+import { createOldCluster } from "../../../test/support/old-cluster.ts";
 import { AppRejection, connect, createCluster, defineStateMachine, startReplica } from "../src/index.ts";
 import { createTestBench } from "../src/testing.ts";
 import { suiteDirectory } from "../../../test/support/directories.ts";
@@ -72,7 +73,7 @@ test("a failed timer shows in the log and in the status", async () => {
 
 test("the options that made a cluster without a budget still match it", async () => {
   const old = join(directory, "old");
-  await createCluster(old, { parameters: { workMax: 0 } });
+  await createOldCluster(old, { parameters: { workMax: 0 } });
   expect((await createCluster(old)).cluster.parameters.workMax).toBeUndefined();
   await expect(createCluster(old, { parameters: { workMax: 50_000 } })).rejects.toThrow(/workMax is 0/);
 });
