@@ -218,7 +218,7 @@ test.each([
   ["a replica serves a stranger once it holds the link to an epoch with open reading", 382437357],
 ])("%s", async (_, seed) => {
   const plan = planWithFeatures({ seed, drawsFeatures: true }, "replica");
-  // These runs failed without a budget of work.
+  // These runs failed without expensive operations.
   const drawn = plan.features as NonNullable<RunPlan["features"]>;
   const features = {
     ...drawn,
