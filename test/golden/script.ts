@@ -48,7 +48,7 @@ import { switchesOf, type ReleaseName } from "../support/old-parameters.ts";
 const SILENT: ReadonlySet<Input["type"]> = new Set(["start", "tick", "own", "executed"]);
 
 class Interpreter {
-  private readonly profile: ReleaseName;
+  private readonly release: ReleaseName;
   private stage: Stage | undefined;
   private lines: string[] = [];
   private loud = true;
@@ -58,8 +58,8 @@ class Interpreter {
   private readonly names = new Map<Digest, string>();
   private readonly bundles = new Map<string, Bundle>();
 
-  constructor(profile: ReleaseName) {
-    this.profile = profile;
+  constructor(release: ReleaseName) {
+    this.release = release;
   }
 
   /** Runs one command; returns the lines it led to. */
@@ -172,7 +172,7 @@ class Interpreter {
       mergeVotes: given.has("merge"),
       holdCheckpoints: given.has("hold"),
       parameters: {
-        ...switchesOf(this.profile),
+        ...switchesOf(this.release),
         checkpointInterval: number("K", 2),
         logWindow: number("L", 4),
         pipelineDepth: number("depth", 1),
@@ -268,8 +268,8 @@ function filter(words: readonly string[]): (envelope: Envelope) => boolean {
  * Runs the script and returns it with fresh outcomes. The result equals the argument exactly when no outcome has
  * changed.
  */
-export function replay(text: string, profile: ReleaseName): string {
-  const interpreter = new Interpreter(profile);
+export function replay(text: string, release: ReleaseName): string {
+  const interpreter = new Interpreter(release);
   const out: string[] = [];
   let commands: string[] = [];
   let inOutcome = false;

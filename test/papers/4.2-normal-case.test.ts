@@ -55,7 +55,7 @@ describe("PBFT §4.2", () => {
 
   test("§4.2: a backup accepts a pre-prepare if its sequence number is between the watermarks h and H", () => {
     // Today a backup also waits with a slot that is more than a pipeline ahead, which the paper does not ask for.
-    const stage = new Recorded(4, { profile: "0.4" });
+    const stage = new Recorded(4, { release: "0.4" });
     for (const n of [4, 5, 9]) stage.propose(0, 2, 0, n, [stage.makeBundle()]);
     stage.pass();
     expect(stage.votes(2, "prepare")).toEqual(["v0 n4"]);

@@ -10,9 +10,9 @@ const isVote =
   ({ message }: Recorded["inFlight"][number]): boolean =>
     message.type === "votes" && message.signed.body.votes[0]?.phase === phase;
 
-describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
+describe.each(BOTH_FORMS)("PBFT §4.4 (release %s)", (release) => {
   test("§4.4: a backup starts a timer when it receives a request, and stops it when it is no longer waiting to execute it", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     const bundle = stage.makeBundle();
     stage.request(2, bundle);
     stage.tick(2, 9);
@@ -22,7 +22,7 @@ describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
   });
 
   test("§4.4: if the timer of backup i expires in view v, it starts a view change to move the system to v + 1", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.request(2, stage.makeBundle());
     stage.drop();
     stage.tick(2, 10);
@@ -31,7 +31,7 @@ describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
   });
 
   test("§4.4: a backup that has left the view accepts only checkpoint, view-change and new-view messages", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.request(0, stage.makeBundle());
     stage.drop(({ to }) => to !== 2);
     stage.request(2, stage.makeBundle());
@@ -43,7 +43,7 @@ describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
   });
 
   test("§4.4: the view-change message carries n of the last stable checkpoint, its proof C, and P, the requests prepared above n", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     for (let i = 0; i < 2; i++) stage.order();
     stage.request(0, stage.makeBundle());
     stage.pass((e) => !isVote("commit")(e));
@@ -56,14 +56,14 @@ describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
     // The compact form signs only n and the claims of P.
     const body = stage.signed.get(1 as never)?.find((b) => b.type === "view-change");
     expect(body).toMatchObject(
-      profile === "current"
+      release === "current"
         ? { report: { done: 2, claims: [{ seq: 3, view: 0 }] }, prepared: [] }
         : { stable: sent?.stable, prepared: sent?.prepared },
     );
   });
 
   test("§4.4: the primary of v + 1, with 2f valid view-changes of other replicas, multicasts a new-view with V and O", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.suspect([0]);
     stage.pass(({ message, to }) => message.type === "view-change" && to === 1);
     const [sent] = stage.signed.get(1 as never)?.filter((b) => b.type === "new-view") ?? [];
@@ -72,7 +72,7 @@ describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
   });
 
   test("§4.4: O has a new pre-prepare for each n between min-s and max-s: the digest in P of the highest view, or the null request", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.request(0, stage.makeBundle());
     stage.drop();
     stage.request(0, stage.makeBundle());
@@ -88,7 +88,7 @@ describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
   });
 
   test("§4.4: a backup accepts a new-view if it is signed properly, its view-changes are valid, and O is correct: it verifies by the same computation", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.request(0, stage.makeBundle());
     stage.pass((e) => !isVote("commit")(e));
     stage.drop();
@@ -109,7 +109,7 @@ describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
   });
 
   test("§4.4: a backup that accepts a new-view logs its pre-prepares, multicasts a prepare for each, and enters the view", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.request(0, stage.makeBundle());
     stage.pass((e) => !isVote("commit")(e));
     stage.drop();
@@ -121,7 +121,7 @@ describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
   });
 
   test("§4.4: replicas redo the protocol between min-s and max-s, but avoid re-executing requests", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     // Only replica 0 executes the slot. Its VIEW-CHANGE is lost, because a compact one would raise min-s to that slot.
     stage.request(0, stage.makeBundle());
     stage.pass((e) => !isVote("commit")(e) || e.to === 0);
@@ -139,19 +139,19 @@ describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
   });
 
   test("§4.4: only the view change of the paper repeats the votes for a request that every replica has executed", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.order();
     stage.suspect([0]);
     stage.pass();
     expect(stage.shell(1).status().view).toBe(1);
     for (const id of stage.ids) {
-      expect(stage.votes(id, "commit").filter((v) => v === "v1 n1")).toHaveLength(profile === "0.3" ? 1 : 0);
+      expect(stage.votes(id, "commit").filter((v) => v === "v1 n1")).toHaveLength(release === "0.3" ? 1 : 0);
       expect(stage.executed(id).filter((n) => n === 1)).toHaveLength(1);
     }
   });
 
   test("§4.4: a replica may be missing a request or a checkpoint: it obtains them from another replica", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     for (let i = 0; i < 3; i++) {
       stage.request(0, stage.makeBundle());
       stage.pass(({ from, to }) => from !== 3 && to !== 3);
@@ -166,7 +166,7 @@ describe.each(BOTH_FORMS)("PBFT §4.4 (profile %s)", (profile) => {
   test("§4.4 and proof in §4.5.1: a request committed anywhere keeps its number in every later view", () => {
     // Slot 1 is executed by r1 alone; then views change again and again, each time without the primary of the view
     // before.
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.request(0, stage.makeBundle());
     stage.pass((e) => !isVote("commit")(e));
     stage.pass(({ to }) => to === 1);

@@ -5,9 +5,9 @@ import { BOTH_FORMS, Recorded } from "./stage.ts";
 const views = (stage: Recorded, ids: readonly number[]): readonly string[] =>
   ids.map((id) => `${stage.shell(id).status().view}${stage.shell(id).status().active ? "" : " inactive"}`);
 
-describe.each(BOTH_FORMS)("PBFT §4.5.2 (profile %s)", (profile) => {
+describe.each(BOTH_FORMS)("PBFT §4.5.2 (release %s)", (release) => {
   test("§4.5.2 (1): the new-view timer starts when 2f+1 view-changes are held, and doubles with each view that does not begin", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.crash(1);
     stage.suspect([0, 1]);
     stage.pass(({ to }) => to !== 0);
@@ -22,7 +22,7 @@ describe.each(BOTH_FORMS)("PBFT §4.5.2 (profile %s)", (profile) => {
   });
 
   test("§4.5.2 (2): f+1 valid view-changes for views above its own: a replica joins the smallest of them, though its timer has not expired", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.inject(1, 3, stage.viewChange(1, 2));
     stage.pass();
     expect(views(stage, [3])).toEqual(["0"]);
@@ -32,7 +32,7 @@ describe.each(BOTH_FORMS)("PBFT §4.5.2 (profile %s)", (profile) => {
   });
 
   test("§4.5.2 (3): faulty replicas cannot force frequent view changes: f of them move nobody", () => {
-    const stage = new Recorded(7, { profile });
+    const stage = new Recorded(7, { release });
     for (const to of [0, 1, 2, 3, 4])
       for (const from of [5, 6]) for (const v of [1, 9, 1_000]) stage.inject(from, to, stage.viewChange(from, v));
     stage.pass();

@@ -10,8 +10,8 @@ import type { ReleaseName } from "../support/old-parameters.ts";
  * Returns a run with every kind of signed message. It has three batches, a checkpoint, a view change with a prepared
  * slot, and one more batch.
  */
-function eventful(profile: ReleaseName): Recorded {
-  const stage = new Recorded(4, { profile });
+function eventful(release: ReleaseName): Recorded {
+  const stage = new Recorded(4, { release });
   for (let i = 0; i < 3; i++) stage.order();
   stage.request(0, stage.makeBundle());
   stage.pass(({ message }) => !(message.type === "votes" && message.signed.body.votes[0]?.phase === "commit"));
@@ -42,8 +42,8 @@ function precedes(
   return count;
 }
 
-describe.each(BOTH_FORMS)("the order of persisting and sending (profile %s)", (profile) => {
-  const stage = eventful(profile);
+describe.each(BOTH_FORMS)("the order of persisting and sending (release %s)", (release) => {
+  const stage = eventful(release);
 
   test("(v, n, D) and its payload are durable before PRE-PREPARE is sent", () => {
     expect(
@@ -126,7 +126,7 @@ describe.each(BOTH_FORMS)("the order of persisting and sending (profile %s)", (p
   });
 
   test("CHECKPOINT is sent only after the runtime reports that the state is durable", () => {
-    const held = new Recorded(4, { profile, holdCheckpoints: true });
+    const held = new Recorded(4, { release, holdCheckpoints: true });
     for (let i = 0; i < 2; i++) held.order();
     expect(held.acts(0).some((e) => e.type === "checkpoint")).toBe(false);
     held.checkpointDurable(0);

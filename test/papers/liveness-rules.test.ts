@@ -17,9 +17,9 @@ import { BOTH_FORMS, Recorded, words } from "./stage.ts";
 const views = (stage: Recorded, ids: readonly number[]): readonly string[] =>
   ids.map((id) => `${stage.shell(id).status().view}${stage.shell(id).status().active ? "" : " inactive"}`);
 
-describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
+describe.each(BOTH_FORMS)("liveness rules (release %s)", (release) => {
   test("rule 1: a primary that starves one client is replaced when its term ends", () => {
-    const stage = new Recorded(4, { profile, parameters: { logWindow: 200, checkpointInterval: 100 } });
+    const stage = new Recorded(4, { release, parameters: { logWindow: 200, checkpointInterval: 100 } });
     const starved = stage.makeBundle();
     for (const id of [1, 2, 3]) stage.request(id, starved);
     stage.drop();
@@ -33,7 +33,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 3: VIEW-CHANGE is repeated with STATUS until the view begins, so losing every copy once causes no deadlock", () => {
-    const stage = new Recorded(4, { profile, parameters: { statusIntervalTicks: 2 } });
+    const stage = new Recorded(4, { release, parameters: { statusIntervalTicks: 2 } });
     stage.crash(0);
     stage.suspect([0]);
     stage.drop();
@@ -46,7 +46,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 5: an invalid NEW-VIEW for a distant view moves nobody, even if its primary signed it", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     const { epoch, self } = stage.config(3);
     const signed = stage
       .signer(3)
@@ -57,7 +57,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 6: a replica that left alone follows the others by commit certificates, and joins when they move", () => {
-    const stage = new Recorded(4, { profile, parameters: { statusIntervalTicks: 2 } });
+    const stage = new Recorded(4, { release, parameters: { statusIntervalTicks: 2 } });
     stage.request(3, stage.makeBundle());
     stage.drop();
     stage.tick(3, 10);
@@ -73,7 +73,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 6: a replica that missed NEW-VIEW gets it in answer to its STATUS", () => {
-    const stage = new Recorded(4, { profile, parameters: { statusIntervalTicks: 2 } });
+    const stage = new Recorded(4, { release, parameters: { statusIntervalTicks: 2 } });
     stage.suspect([0]);
     stage.pass(({ to }) => to !== 3);
     stage.drop();
@@ -84,7 +84,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 7: proposals up to a window above H are kept, so a slow replica needs no view change", () => {
-    const stage = new Recorded(4, { profile, holdCheckpoints: true });
+    const stage = new Recorded(4, { release, holdCheckpoints: true });
     for (let i = 0; i < 4; i++) stage.order();
     for (const id of [0, 1, 2]) stage.checkpointDurable(id);
     stage.pass();
@@ -98,7 +98,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 8: a replica uses a commit certificate of any view, whichever view it is in", () => {
-    const stage = new Recorded(4, { profile, parameters: { statusIntervalTicks: 2 } });
+    const stage = new Recorded(4, { release, parameters: { statusIntervalTicks: 2 } });
     stage.suspect([0, 3]);
     stage.pass(({ from, to }) => from !== 3 && to !== 3);
     stage.drop();
@@ -112,7 +112,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 7: lost CHECKPOINTs are repeated with STATUS, so no log stays full for ever", () => {
-    const stage = new Recorded(4, { profile, parameters: { statusIntervalTicks: 2 } });
+    const stage = new Recorded(4, { release, parameters: { statusIntervalTicks: 2 } });
     for (let i = 0; i < 4; i++) {
       stage.request(0, stage.makeBundle());
       stage.pass(({ message }) => message.type !== "checkpoint");
@@ -127,7 +127,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 1: request timers neither run nor restart during a view change, so the wait causes no second doubling", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.request(2, stage.makeBundle());
     stage.tick(2, 10);
     stage.drop();
@@ -137,7 +137,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 2: a replica persists its departure before VIEW-CHANGE, and then casts no vote but still accepts checkpoints and certificates", () => {
-    const stage = new Recorded(4, { profile, parameters: { statusIntervalTicks: 2 } });
+    const stage = new Recorded(4, { release, parameters: { statusIntervalTicks: 2 } });
     stage.request(0, stage.makeBundle());
     stage.pass(({ to }) => to !== 2);
     stage.request(2, stage.makeBundle());
@@ -159,7 +159,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 4: the new-view timer waits for Q VIEW-CHANGEs, so a lone replica does not run ahead through the views", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.request(2, stage.makeBundle());
     stage.tick(2, 10);
     stage.inject(3, 2, stage.viewChange(3, 1));
@@ -170,7 +170,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 4: timeouts shrink when the new view executes its own proposal, and not when it is entered", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     const ticksLeft = (): number | undefined => stage.shell(2).status().timer?.ticksLeft;
     stage.suspect([0]);
     stage.pass(({ message }) => message.type === "view-change" || message.type === "new-view");
@@ -182,7 +182,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 5: only the highest VIEW-CHANGE of a sender is kept, so a flood of future views costs no memory and moves nobody", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     stage.request(1, stage.makeBundle());
     stage.tick(1, 10);
     for (let v = 1; v <= 300; v++) stage.inject(3, 1, stage.viewChange(3, v * 1_000_000));
@@ -192,7 +192,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 6: COMMITs from f + 1 replicas in a later view make a replica send STATUS and join that view", () => {
-    const stage = new Recorded(4, { profile, parameters: { statusIntervalTicks: 2 } });
+    const stage = new Recorded(4, { release, parameters: { statusIntervalTicks: 2 } });
     stage.tick(3, 2); // While it is idle, its next STATUS is ten intervals away.
     stage.drop();
     stage.suspect([0, 3]);
@@ -208,7 +208,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 9: null batches fill the gaps of a new view, so the slots above them can execute", () => {
-    const stage = new Recorded(4, { profile });
+    const stage = new Recorded(4, { release });
     const second = stage.makeBundle();
     for (const to of [1, 2, 3]) stage.propose(0, to, 0, 2, [second]);
     stage.pass();
@@ -220,7 +220,7 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
   });
 
   test("rule 9: with heartbeats on, an idle primary orders empty batches, so a dead one is detected even if no request waits", () => {
-    const stage = new Recorded(4, { profile, parameters: { heartbeatTicks: 5 } });
+    const stage = new Recorded(4, { release, parameters: { heartbeatTicks: 5 } });
     for (let i = 0; i < 12; i++) {
       for (const id of stage.ids) stage.tick(id);
       stage.pass();

@@ -41,7 +41,7 @@ export class Recorded extends Stage {
 
   constructor(
     n: number,
-    { profile = "current", ...options }: Partial<StageOptions> & { readonly profile?: ReleaseName } = {},
+    { release = "current", ...options }: Partial<StageOptions> & { readonly release?: ReleaseName } = {},
   ) {
     const ids = Array.from({ length: n }, (_, id) => replicaId(id));
     const effects = new Map(ids.map((id) => [id, [] as Effect[]]));
@@ -50,7 +50,7 @@ export class Recorded extends Stage {
     super({
       n,
       ...options,
-      parameters: { ...switchesOf(profile), ...PARAMETERS, ...options.parameters },
+      parameters: { ...switchesOf(release), ...PARAMETERS, ...options.parameters },
       onEffect: (id, effect) => void effects.get(id)?.push(effect),
       onSigned: (id, { body }) => void signed.get(id)?.push(body),
       onAnswer: (id, { answer }) => void answered.push([id, answer.bundle, answer.result]),

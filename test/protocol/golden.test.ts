@@ -23,7 +23,7 @@ describe("golden traces", () => {
   });
 
   // The folder 0.3 holds the traces that differ under that release. They are never recorded again.
-  test.each(files)("%s (profile 0.3)", (name) => {
+  test.each(files)("%s (release 0.3)", (name) => {
     const released = new URL(`0.3/${name}`, directory);
     const text = readFileSync(existsSync(released) ? released : new URL(name, directory), "utf8");
     expect(replay(text, "0.3")).toBe(text);

@@ -9,8 +9,8 @@ const LAST = N - 1;
 const parameters = { requestTimeoutTicks: 20, statusIntervalTicks: 4, viewChangeTimeoutTicks: 1_000 };
 
 /** Crashes the primary while a request waits, and lets 100 ticks pass. Returns the messages that were lost. */
-function failOver(isLost: (envelope: Envelope) => boolean, profile: ReleaseName = "current") {
-  const stage = new Recorded(N, { profile, parameters });
+function failOver(isLost: (envelope: Envelope) => boolean, release: ReleaseName = "current") {
+  const stage = new Recorded(N, { release, parameters });
   const backups = stage.ids.slice(1);
   const bundle = stage.makeBundle();
   const lost: Envelope[] = [];
@@ -44,10 +44,10 @@ test.each([2, 6, 11])("a replica enters the new view even if only replica %i pas
   expect(stage.shell(LAST).status()).toMatchObject({ view: 1, active: true });
 });
 
-test.each(BOTH_FORMS)("the others relay a VIEW-CHANGE whose author cannot reach the new primary (%s)", (profile) => {
+test.each(BOTH_FORMS)("the others relay a VIEW-CHANGE whose author cannot reach the new primary (%s)", (release) => {
   const { stage } = failOver(
     (envelope) => envelope.to === 1 && envelope.message.type === "view-change" && envelope.from === authorOf(envelope),
-    profile,
+    release,
   );
   expect(stage.executed(LAST)).toEqual([1]);
 });

@@ -154,9 +154,9 @@ describe("the slots that a new view carries over", () => {
   }
 
   test.each(BOTH_FORMS)(
-    "need no relayed certificates, and the new primary is not blamed for that (profile %s)",
-    (profile) => {
-      const stage = new Recorded(4, { profile, parameters: PARAMETERS });
+    "need no relayed certificates, and the new primary is not blamed for that (release %s)",
+    (release) => {
+      const stage = new Recorded(4, { release, parameters: PARAMETERS });
       orderSlowly(stage, 20, () => false);
       const relayed = failOver(stage).flatMap((message) =>
         message.type === "prepared" ? [message.certificate.prePrepare.body.seq] : [],
@@ -182,9 +182,9 @@ describe("the slots that a new view carries over", () => {
     expect(stage.executed(3)).toEqual([1, 2]);
   });
 
-  test("are decided at once by the backups, even if the new primary had already decided them (profile 0.3)", () => {
+  test("are decided at once by the backups, even if the new primary had already decided them (release 0.3)", () => {
     // The compact form does not carry over a slot that the new primary has executed. It sends the decision instead.
-    const stage = new Recorded(4, { profile: "0.3", parameters: PARAMETERS });
+    const stage = new Recorded(4, { release: "0.3", parameters: PARAMETERS });
     stage.pass();
     stage.request(0, stage.makeBundle());
     stage.pass(({ to, message }) => message.type !== "committed" || to === 1);

@@ -17,8 +17,8 @@ import { withUpgrade } from "../src/upgrade/goal.ts";
 import { observedWarnings, statedWarnings } from "../src/upgrade/warnings.ts";
 import { switchesOf, type ReleaseName } from "../../../test/support/old-parameters.ts";
 
-function clusterOf(profile: ReleaseName, chosen: Partial<Parameters> = {}, n = 4): ClusterConfig {
-  const parameters = withParameters(defaultParameters(quorums(n)), { ...switchesOf(profile), ...chosen });
+function clusterOf(release: ReleaseName, chosen: Partial<Parameters> = {}, n = 4): ClusterConfig {
+  const parameters = withParameters(defaultParameters(quorums(n)), { ...switchesOf(release), ...chosen });
   const replicas = Array.from({ length: n }, (_, id) => ({ id }));
   return { epoch: 0, f: faultsTolerated(n), replicas, clientKeys: [], parameters } as unknown as ClusterConfig;
 }

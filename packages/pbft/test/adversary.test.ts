@@ -34,8 +34,8 @@ const proposed = (effects: readonly Effect[]): readonly string[] =>
 const beginView = (b: Bench, v: number, viewChanges: readonly Signed<ViewChange>[]): readonly Effect[] =>
   b.from(v % 4, { type: "new-view", signed: newViewOf(v, viewChanges) });
 
-describe.each(BOTH_FORMS)("a certificate that is withheld for many views (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("a certificate that is withheld for many views (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
   /**
    * Replica 3 voted PREPARE for `first` in view 0, and then for another batch in each later view. None of the later
    * batches prepared anywhere.
@@ -73,8 +73,8 @@ describe.each(BOTH_FORMS)("a certificate that is withheld for many views (profil
   });
 });
 
-describe.each(BOTH_FORMS)("a bundle that a new view carries over (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("a bundle that a new view carries over (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
   const carried = batchOf("a", "b");
   const V = [viewChangeOf(0, 1), viewChangeOf(1, 1), viewChangeOf(2, 1, [preparedOf(0, 1, carried.digest, [1, 2])])];
   /** Replica 1 becomes primary of view 1, which carries {a, b} over at slot 1. */
@@ -115,7 +115,7 @@ describe("amplification", () => {
     expect(types(b.from(3, { type: "fetch-batch", digest: large.digest }))).toEqual(["send"]);
   });
 
-  test("a VIEW-CHANGE with more votes than a quorum is invalid, because the size limit of NEW-VIEW assumes exact quorums (profile 0.3)", () => {
+  test("a VIEW-CHANGE with more votes than a quorum is invalid, because the size limit of NEW-VIEW assumes exact quorums (release 0.3)", () => {
     const { configOf, viewChangeOf } = under("0.3");
     const b = bench(configOf(2));
     const padded = viewChangeOf(3, 1, [preparedOf(0, 1, batchOf("a").digest, [1, 2, 3])]);
@@ -168,12 +168,12 @@ describe("clients that try to discredit a correct primary", () => {
   });
 });
 
-describe.each(BOTH_FORMS)("a primary that equivocates to different replicas (profile %s)", (profile) => {
-  const { viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("a primary that equivocates to different replicas (release %s)", (release) => {
+  const { viewChangeOf } = under(release);
 
   test("with two batches for one slot, at most one is decided, the next view continues, and no request is lost", () => {
     for (const split of [[1], [2], [3], [1, 2], [1, 3], [2, 3]]) {
-      const net = new Net({ profile, parameters: { requestTimeoutTicks: 20, checkpointInterval: 4, logWindow: 16 } });
+      const net = new Net({ release, parameters: { requestTimeoutTicks: 20, checkpointInterval: 4, logWindow: 16 } });
       net.down.add(0);
       for (const id of [1, 2, 3]) net.input(id, { type: "request", bundle: mintVerified(bundle("x")) });
       for (const to of [1, 2, 3]) net.send(0, to, prePrepare(0, 1, batchOf(split.includes(to) ? "x" : "y")));
@@ -186,7 +186,7 @@ describe.each(BOTH_FORMS)("a primary that equivocates to different replicas (pro
   });
 
   test("with two NEW-VIEWs for one view, their quorums never mix and the next view reunites the replicas", () => {
-    const net = new Net({ profile, parameters: { requestTimeoutTicks: 20, checkpointInterval: 4, logWindow: 16 } });
+    const net = new Net({ release, parameters: { requestTimeoutTicks: 20, checkpointInterval: 4, logWindow: 16 } });
     net.down.add(1);
     const a = batchOf("a");
     const p = preparedOf(0, 1, a.digest, [2, 3]);

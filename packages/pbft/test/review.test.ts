@@ -36,9 +36,9 @@ const B2 = batchOf("b");
 const EVIL = batchOf("evil");
 
 describe.each(BOTH_FORMS)(
-  "a replica remembers its votes while its own checkpoint lags behind a certified one (profile %s)",
-  (profile) => {
-    const { configOf } = under(profile);
+  "a replica remembers its votes while its own checkpoint lags behind a certified one (release %s)",
+  (release) => {
+    const { configOf } = under(release);
     /** Replica 3 has executed 1 and 2; the others certified checkpoint 2 while its own state is still being written. */
     function waiting(): ReturnType<typeof bench> {
       const b = bench(configOf(3));
@@ -66,7 +66,7 @@ describe.each(BOTH_FORMS)(
         [2, B2.digest],
       ];
       const prepared = left?.prepared.map((p) => [p.prePrepare.body.seq, p.prePrepare.body.digest]);
-      expect([left?.done, prepared]).toEqual(profile === "current" ? [2, []] : [undefined, listed]);
+      expect([left?.done, prepared]).toEqual(release === "current" ? [2, []] : [undefined, listed]);
     });
   },
 );
@@ -129,8 +129,8 @@ test("after a restart, an own proposal is never paired with the pre-prepare of a
   expect(types(b.started)).toContain("pre-prepare");
 });
 
-describe.each(BOTH_FORMS)("screening, before any signature is checked (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("screening, before any signature is checked (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
 
   test("drops invalid certificates and messages about settled slots", () => {
     const b = bench(configOf(3));
@@ -138,7 +138,7 @@ describe.each(BOTH_FORMS)("screening, before any signature is checked (profile %
       b.engine.screen(message)?.code;
     const short = preparedOf(0, 1, B1.digest, [1]);
     expect(screen(toPrimary(viewChangeOf(1, 3, [short])))).toBe(
-      profile === "current" ? "CERTIFICATE_INVALID" : "VIEW_CHANGE_INVALID",
+      release === "current" ? "CERTIFICATE_INVALID" : "VIEW_CHANGE_INVALID",
     );
     expect(screen(toPrimary(viewChangeOf(1, 3, [preparedOf(0, 1, B1.digest, [1, 2])])))).toBeUndefined();
     expect(screen({ type: "decision", certificate: committedOf(0, 1, B1.digest, [0, 0, 1]), batch: B1 })).toBe(
@@ -166,7 +166,7 @@ describe.each(BOTH_FORMS)("screening, before any signature is checked (profile %
       [0, 1, 2].map((id) => viewChangeOf(id, 5)),
     );
     const certificates = [B1, B2].map(({ digest }) => preparedOf(0, 1, digest, [1, 2]));
-    const grounds = { viewChanges: conflicting, ...(profile === "current" && { certificates }) };
+    const grounds = { viewChanges: conflicting, ...(release === "current" && { certificates }) };
     const forged = { ...honest, body: { ...honest.body, ...grounds } };
     expect(b.engine.screen({ type: "new-view", signed: forged })?.code).toBe("NEW_VIEW_INVALID");
   });

@@ -158,9 +158,9 @@ describe("the answer to a peer that is behind", () => {
   test.each([
     ["comes out of turn from a replica that has long been idle", "current", 12, [1]],
     ["does not come out of turn from a replica that was busy lately", "current", 4, []],
-    ["never comes out of turn under profile 0.3", "0.3", 12, []],
-  ] as const)("%s", (_what, profile, ticks, slots) => {
-    const b = bench(under(profile).configOf(3, 4, { statusIntervalTicks: 1 }));
+    ["never comes out of turn under release 0.3", "0.3", 12, []],
+  ] as const)("%s", (_what, release, ticks, slots) => {
+    const b = bench(under(release).configOf(3, 4, { statusIntervalTicks: 1 }));
     executeTo(b, 1);
     // In every fourth status interval, it is not the turn of replica 3 to answer replica 0.
     b.tickAlone(ticks);

@@ -31,14 +31,14 @@ const PARAMETERS = { statusIntervalTicks: 5, requestTimeoutTicks: 300 };
 interface Setting {
   readonly n?: number;
   readonly self?: number;
-  readonly profile?: ReleaseName;
+  readonly release?: ReleaseName;
   readonly parameters?: Partial<Parameters>;
   readonly memory?: Memory;
 }
 
 /** Returns a replica that has just sent its first STATUS. */
-function started({ n = 4, self = 2, profile = "current", parameters, memory }: Setting = {}): Bench {
-  const config = under(profile).configOf(self, n, { ...PARAMETERS, ...parameters });
+function started({ n = 4, self = 2, release = "current", parameters, memory }: Setting = {}): Bench {
+  const config = under(release).configOf(self, n, { ...PARAMETERS, ...parameters });
   const b = bench(config, memory && { ...recoveredOf(0), memory });
   b.tickAlone();
   return b;
@@ -121,8 +121,8 @@ describe("a replica sends STATUS in every interval", () => {
     expect(ticksOf(b, 10)).toEqual([5, 10]);
   });
 
-  test("while a single peer claims to be ahead (profile 0.3)", () => {
-    const b = started({ profile: "0.3" });
+  test("while a single peer claims to be ahead (release 0.3)", () => {
+    const b = started({ release: "0.3" });
     claim(b, [3]);
     expect(ticksOf(b, 10)).toEqual([5, 10]);
   });
@@ -183,7 +183,7 @@ describe("an idle replica", () => {
     expect([b.status().statusRoundMs, started({ n: 7 }).status().statusRoundMs]).toEqual([350 * TICK_MS, undefined]);
   });
 
-  test.each<Setting>([{ n: 7 }, { n: 8, self: 0 }, { n: 8, profile: "0.3" }])("tells everybody with %o", (setting) => {
+  test.each<Setting>([{ n: 7 }, { n: 8, self: 0 }, { n: 8, release: "0.3" }])("tells everybody with %o", (setting) => {
     expect(ticksOf(started(setting), 100)).toEqual([50, 100]);
   });
 
@@ -209,7 +209,7 @@ describe("a replica with a waiting request", () => {
     [{ parameters: { linear: true } }, [15, 20]],
     [{ n: 8, parameters: { requestTimeoutTicks: 30 } }, [10, 15, 20]],
     [{ n: 7 }, [5, 10, 15, 20]],
-    [{ n: 8, profile: "0.3" }, [5, 10, 15, 20]],
+    [{ n: 8, release: "0.3" }, [5, 10, 15, 20]],
   ])("and %j sends STATUS at the ticks %j", (setting, expected) => {
     const b = started(setting);
     b.request("x");

@@ -43,8 +43,8 @@ const answers = (b: Bench, from: number, fields: Partial<Status>): readonly Peer
   b.from(from, statusOf(fields)).flatMap((e) => (e.type === "send" && e.to === from ? [e.message] : []));
 const flags = (...list: readonly number[]): { readonly slots: Uint8Array } => ({ slots: Uint8Array.from(list) });
 
-describe.each(BOTH_FORMS)("sending STATUS (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("sending STATUS (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
 
   test("happens every interval while something is outstanding, and a tenth as often while idle", () => {
     const b = bench(configOf(1, 4, parameters));
@@ -103,8 +103,8 @@ describe.each(BOTH_FORMS)("sending STATUS (profile %s)", (profile) => {
   });
 });
 
-describe.each(BOTH_FORMS)("answering (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("answering (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
 
   test("a peer that is up to date gets nothing", () => {
     const b = bench(configOf(1));

@@ -25,8 +25,8 @@ function ask(b: Bench, from: number, v: number, active = false, held = 0): reado
 const authors = (messages: readonly PeerMessage[]): readonly number[] =>
   messages.flatMap((message) => ("signed" in message ? [message.signed.body.sender] : []));
 
-describe.each(BOTH_FORMS)("repeating the messages of a view change (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("repeating the messages of a view change (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
 
   /** Returns replica 2, which waits for view 5 with replicas 0 and 3. Replica 1 has asked only for view 4. */
   function waiting(): { b: Bench; own: Signed<ViewChange> } {

@@ -32,12 +32,12 @@ import { parametersOf, type ReleaseName } from "../../../../test/support/old-par
 const K = 4;
 const L = 8;
 const root = (mark: number): Digest => digest(mark.toString(16).padStart(64, "0"));
-const configUnder = (profile: ReleaseName): EngineConfig => ({
+const configUnder = (release: ReleaseName): EngineConfig => ({
   self: replicaId(3),
   epoch: epoch(0),
   quorums: quorums(4),
   parameters: {
-    ...parametersOf(profile),
+    ...parametersOf(release),
     checkpointInterval: K,
     logWindow: L,
     pipelineDepth: 4,
@@ -88,9 +88,9 @@ const transferred = (s: StableCheckpoint): Input => ({ type: "transferred", stab
 function started(
   records: readonly LogRecord[] = [],
   executedSeq = 0,
-  profile: ReleaseName = "current",
+  release: ReleaseName = "current",
 ): { engine: OrderingEngine; first: readonly Effect[] } {
-  const engine = createEngine(configUnder(profile), tools, { records, executedSeq: seqNum(executedSeq) });
+  const engine = createEngine(configUnder(release), tools, { records, executedSeq: seqNum(executedSeq) });
   return { engine, first: engine.step({ type: "start", wallMs: 0 }) };
 }
 
@@ -113,8 +113,8 @@ const adopted = (s: StableCheckpoint): readonly Effect[] => [
   { type: "truncate", seq: s.seq },
 ];
 /** A compact report promises the decisions of the executed slots, so they are made durable after a transfer. */
-const remembered = (profile: ReleaseName, slots: readonly number[]): readonly Effect[] =>
-  profile === "current"
+const remembered = (release: ReleaseName, slots: readonly number[]): readonly Effect[] =>
+  release === "current"
     ? slots.map((seq) => ({ type: "persist", record: { type: "committed", certificate: committed(seq) }, lazy: false }))
     : [];
 
@@ -274,9 +274,9 @@ describe("a replica that is behind", () => {
   });
 
   test.each(BOTH_FORMS)(
-    "executes nothing during the transfer, and afterwards executes the slots decided above the target (profile %s)",
-    (profile) => {
-      const { engine } = started([], 0, profile);
+    "executes nothing during the transfer, and afterwards executes the slots decided above the target (release %s)",
+    (release) => {
+      const { engine } = started([], 0, release);
       engine.step(stableFrom(0, stable(12)));
       expect(
         [decision(13), decision(14), decision(1)].flatMap((input) =>
@@ -285,7 +285,7 @@ describe("a replica that is behind", () => {
       ).toEqual([]);
       const effects = engine.step(transferred(stable(12)));
       expect(effects).toEqual([
-        ...remembered(profile, [13, 14]),
+        ...remembered(release, [13, 14]),
         ...adopted(stable(12)),
         ...[13, 14].map((seq) => ({
           type: "execute",
@@ -343,9 +343,9 @@ describe("a diverged replica", () => {
   });
 
   test.each(BOTH_FORMS)(
-    "returns to the certified slot after the repair, executes again, and signs no second root for a slot (profile %s)",
-    (profile) => {
-      const { engine } = started([], 0, profile);
+    "returns to the certified slot after the repair, executes again, and signs no second root for a slot (release %s)",
+    (release) => {
+      const { engine } = started([], 0, release);
       const effects = execute(engine, 1, 9, 900);
       expect(effects.filter((e) => e.type === "checkpoint")).toEqual([
         { type: "checkpoint", seq: 4, root: root(904) },
@@ -353,7 +353,7 @@ describe("a diverged replica", () => {
       ]);
       engine.step(stableFrom(0, stable(4)));
       expect(engine.step(transferred(stable(4)))).toMatchObject([
-        ...remembered(profile, [5, 6, 7, 8, 9]),
+        ...remembered(release, [5, 6, 7, 8, 9]),
         ...adopted(stable(4)),
         ...[5, 6, 7, 8, 9].map((seq) => ({ type: "execute", seq })),
       ]);

@@ -27,8 +27,8 @@ const a = batchOf("a");
 describe.each([
   ["current", "0.3"],
   ["0.3", "current"],
-] as const)("an epoch of profile %s that gets messages of profile %s", (profile, other) => {
-  const { configOf, leaving, viewChangeOf } = under(profile);
+] as const)("an epoch of release %s that gets messages of release %s", (release, other) => {
+  const { configOf, leaving, viewChangeOf } = under(release);
   const own = [0, 1, 3].map((id) => viewChangeOf(id, 1));
   // With a valid checkpoint, nothing but the form is wrong.
   const foreign = (id: number): Signed<ViewChange> =>
@@ -52,8 +52,8 @@ describe.each([
   test.each([
     ["wholly of the other form", other, [0, 1, 3].map(foreign)],
     ["of the other form around valid VIEW-CHANGEs", other, own],
-    ["of the right form around VIEW-CHANGEs of the other", profile, [0, 1, 3].map(foreign)],
-    ["with one VIEW-CHANGE of the other form", profile, [...own.slice(0, 2), foreign(3)]],
+    ["of the right form around VIEW-CHANGEs of the other", release, [0, 1, 3].map(foreign)],
+    ["with one VIEW-CHANGE of the other form", release, [...own.slice(0, 2), foreign(3)]],
   ])("refuses a NEW-VIEW %s", (_name, form, viewChanges) => {
     const b = bench(configOf(2));
     const signed = newViewOn(1, { viewChanges, ...(form === "current" && { certificates: [] }) });
@@ -93,9 +93,9 @@ describe("one Byzantine primary cannot fork the cluster", () => {
     ["a classic NEW-VIEW around compact reports", "current", {}],
     ["a compact NEW-VIEW without the claimed certificate", "current", { certificates: [] }],
     ["a compact NEW-VIEW around classic VIEW-CHANGEs", "0.3", { certificates: [] }],
-  ])("with %s (profile %s)", (_name, profile, lie) => {
-    const net = new Net({ profile });
-    const viewChanges = [under(profile).viewChangeOf(1, 1), ...decideAtOneReplica(net)];
+  ])("with %s (release %s)", (_name, release, lie) => {
+    const net = new Net({ release });
+    const viewChanges = [under(release).viewChangeOf(1, 1), ...decideAtOneReplica(net)];
     const signed = newViewOn(1, { viewChanges, ...lie });
     expect(signed.body.prePrepares).toEqual([]);
     for (const to of [2, 3]) {

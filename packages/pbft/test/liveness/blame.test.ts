@@ -172,7 +172,7 @@ describe("the decisions up to the base of a view", () => {
     expect(b.status().waitingFor.join()).not.toContain("decided slots up to 2");
   });
 
-  test("are not owed under profile 0.3, where a checkpoint proves the base", () => {
+  test("are not owed under release 0.3, where a checkpoint proves the base", () => {
     const classic = under("0.3");
     const b = bench(classic.configOf(3));
     const reports = [0, 1, 2].map((id) => classic.viewChangeOf(id, 1, [], stableOf(2, [0, 1, 2])));

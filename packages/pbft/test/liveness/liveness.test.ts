@@ -36,8 +36,8 @@ const badUntil = (gst: number, random: () => number): Delay => {
   };
 };
 
-describe.each(BOTH_FORMS)("after the network heals (profile %s)", (profile) => {
-  const { viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("after the network heals (release %s)", (release) => {
+  const { viewChangeOf } = under(release);
 
   test("every request that a correct replica holds is executed everywhere within 2(f + 2) views at the longest timeouts, while f silent replicas ask for arbitrary views", async () => {
     await fc.assert(
@@ -47,7 +47,7 @@ describe.each(BOTH_FORMS)("after the network heals (profile %s)", (profile) => {
         fc.nat(2 ** 31 - 1),
         (n, gst, seed) => {
           const random = lcg(seed);
-          const net = new Net({ profile, n, parameters, delay: badUntil(gst, random) });
+          const net = new Net({ release, n, parameters, delay: badUntil(gst, random) });
           const f = Math.floor((n - 1) / 3);
           const byzantine = new Set(Array.from({ length: f }, () => Math.floor(random() * n)));
           const correct = net.ids.filter((id) => !byzantine.has(id));
@@ -77,7 +77,7 @@ describe.each(BOTH_FORMS)("after the network heals (profile %s)", (profile) => {
   });
 
   test("the timeouts shrink right after a long outage, so a second crash costs one view change at the base timeouts", () => {
-    const net = new Net({ profile, n: 7, parameters: { ...parameters, backoffExponentMax: 6 } });
+    const net = new Net({ release, n: 7, parameters: { ...parameters, backoffExponentMax: 6 } });
     // No proposal gets through, so one view after another fails and the backoff grows to its cap.
     const healthy = net.delay;
     net.delay = (at) => (["pre-prepare", "new-view", "decision"].includes(at.message.type) ? undefined : healthy(at));
@@ -104,7 +104,7 @@ describe.each(BOTH_FORMS)("after the network heals (profile %s)", (profile) => {
 
   test("four replicas do not deadlock when a partition comes and goes in any phase of a view change (Fabric #1917)", () => {
     for (let start = 1; start < 40; start += 3) {
-      const net = new Net({ profile, parameters });
+      const net = new Net({ release, parameters });
       net.down.add(0);
       net.request("a", [1, 2, 3]);
       const healthy = net.delay;

@@ -50,9 +50,9 @@ const a = batchOf("a");
 const other = digestOf("other");
 
 const memoryBenchUnder =
-  (profile: ReleaseName) =>
+  (release: ReleaseName) =>
   (records: readonly LogRecord[], memory: Partial<Memory> = {}, executed = 0, self = 1): Bench =>
-    bench(under(profile).configOf(self), { ...recoveredOf(executed, ...records), memory: { nonce: NONCE, ...memory } });
+    bench(under(release).configOf(self), { ...recoveredOf(executed, ...records), memory: { nonce: NONCE, ...memory } });
 const memoryBench = memoryBenchUnder("current");
 const recalled = (fields: Partial<Recalled> = {}): PeerMessage => ({
   type: "recalled",
@@ -88,9 +88,9 @@ const ACCEPTED: LogRecord = {
 };
 const PREPARED: LogRecord = { type: "prepared", certificate: preparedOf(0, 1, a.digest, [1, 2]) };
 
-describe.each(BOTH_FORMS)("a restarted replica (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
-  const memoryBench = memoryBenchUnder(profile);
+describe.each(BOTH_FORMS)("a restarted replica (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
+  const memoryBench = memoryBenchUnder(release);
 
   test("asks every peer, signs nothing, and repeats its votes once all have answered", () => {
     const b = memoryBench([ACCEPTED, PREPARED]);
@@ -198,9 +198,9 @@ describe.each(BOTH_FORMS)("a restarted replica (profile %s)", (profile) => {
   });
 });
 
-describe.each(BOTH_FORMS)("a log that lacks messages which the replica signed (profile %s)", (profile) => {
-  const { leaving, viewChangeOf } = under(profile);
-  const memoryBench = memoryBenchUnder(profile);
+describe.each(BOTH_FORMS)("a log that lacks messages which the replica signed (release %s)", (release) => {
+  const { leaving, viewChangeOf } = under(release);
+  const memoryBench = memoryBenchUnder(release);
 
   test.each<[string, Partial<Recalled>]>([
     ["a prepare at a slot that the log lacks", { votes: [frameOf(1, vote("prepare", 0, 2, other))] }],
@@ -315,9 +315,9 @@ test("answers are checked even when late, against everything the replica has sig
   expect(late({ votes: [frameOf(1, vote("prepare", 0, 1, a.digest))] }).status().silence).toBeUndefined();
 });
 
-describe.each(BOTH_FORMS)("amnesia (profile %s)", (profile) => {
-  const { configOf, leaving, viewChangeOf } = under(profile);
-  const memoryBench = memoryBenchUnder(profile);
+describe.each(BOTH_FORMS)("amnesia (release %s)", (release) => {
+  const { configOf, leaving, viewChangeOf } = under(release);
+  const memoryBench = memoryBenchUnder(release);
 
   const LOST = { lost: { view: undefined } };
   const claim = (v: number, n: number, sure = true): PeerMessage => recalled({ view: view(v), seq: seqNum(n), sure });

@@ -67,13 +67,13 @@ const proposed = (v: number, n: number, batch = a): LogRecord => ({
 });
 const prepared = (certificate: PreparedCertificate): LogRecord => ({ type: "prepared", certificate });
 const leftUnder =
-  (profile: ReleaseName) =>
+  (release: ReleaseName) =>
   (v: number, list: readonly PreparedCertificate[] = []): LogRecord => ({
     type: "view-left",
     view: view(v),
     stable: GENESIS,
     prepared: list,
-    ...(profile === "current" && { done: seqNum(0) }),
+    ...(release === "current" && { done: seqNum(0) }),
   });
 const stable = (n: number): LogRecord => ({ type: "stable", stable: stableOf(n, [0, 1, 3]) });
 
@@ -103,10 +103,10 @@ describe("when little or nothing survived", () => {
 });
 
 describe.each(BOTH_FORMS)(
-  "a crash after a record is durable, whether or not its message was sent (profile %s)",
-  (profile) => {
-    const { configOf, leaving, viewChangeOf } = under(profile);
-    const left = leftUnder(profile);
+  "a crash after a record is durable, whether or not its message was sent (release %s)",
+  (release) => {
+    const { configOf, leaving, viewChangeOf } = under(release);
+    const left = leftUnder(release);
 
     test("after its own proposal, the primary resends the same PRE-PREPARE and does not reuse the slot", () => {
       const b = bench(configOf(0), recoveredOf(0, proposed(0, 1)));
@@ -233,9 +233,9 @@ describe("a log that reaches far beyond the durable state", () => {
   });
 });
 
-describe.each(BOTH_FORMS)("after the restart (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
-  const left = leftUnder(profile);
+describe.each(BOTH_FORMS)("after the restart (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
+  const left = leftUnder(release);
 
   test("the repeated votes count again, and the slot completes", () => {
     const b = bench(configOf(1), recoveredOf(0, accepted(0, 1)));
@@ -305,8 +305,8 @@ describe.each(BOTH_FORMS)("after the restart (profile %s)", (profile) => {
   });
 });
 
-describe.each(BOTH_FORMS)("every crash point (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("every crash point (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
   /**
    * Takes replica 2 through a proposal, a prepared certificate, a view change and a new view. Returns the effects in
    * order.

@@ -8,11 +8,11 @@ import { explore } from "../support/boundary.ts";
 test.each([
   ["a backup", 1, "current"],
   ["the primary", 0, "current"],
-  ["under profile 0.3, a backup", 1, "0.3"],
+  ["under release 0.3, a backup", 1, "0.3"],
 ] as const)(
   "%s with amnesia signs nothing for a slot above the last one",
-  (_who, self, profile) => {
-    const { restored, violation } = explore({ profile, self, logWindow: 1, last: 2, forgets: true });
+  (_who, self, release) => {
+    const { restored, violation } = explore({ release, self, logWindow: 1, last: 2, forgets: true });
     expect(violation).toBeUndefined();
     expect(restored).toBeGreaterThan(100);
   },

@@ -15,7 +15,7 @@ const [BACKUP, PRIMARY] = [
 test.each<[string, World]>([
   ["a backup", BACKUP],
   ["the primary", PRIMARY],
-  ["a backup under profile 0.3", { ...BACKUP, profile: "0.3" }],
+  ["a backup under release 0.3", { ...BACKUP, release: "0.3" }],
 ])("%s signs nothing for a slot above the last one, whatever happens to it", (_who, world) => {
   const { states, violation } = explore(world);
   expect(violation).toBeUndefined();

@@ -57,7 +57,7 @@ describe("an epoch begins", () => {
     expect(acts(b.from(0, prePrepare(16, 9, batchOf("a"), 0))).map(({ type }) => type)).toEqual(["persist", "vote"]);
   });
 
-  test("and accepts no view-change with a checkpoint from an earlier epoch (profile 0.3)", () => {
+  test("and accepts no view-change with a checkpoint from an earlier epoch (release 0.3)", () => {
     const { configOf, viewChangeOf } = under("0.3");
     const b = bench({ ...later(1), parameters: configOf(1).parameters }, recoveredOf(8));
     const stable = { seq: seqNum(8), root: GENESIS_ROOT, proof: [] };

@@ -51,7 +51,7 @@ import type { ReleaseName } from "../../../../test/support/old-parameters.ts";
 const DECIDED_BY = 1;
 
 export interface World {
-  readonly profile?: ReleaseName;
+  readonly release?: ReleaseName;
   /** The replica under test. Replica 0 leads the first view. */
   readonly self: number;
   readonly logWindow: number;
@@ -152,7 +152,7 @@ class Play {
 
   constructor(world: World) {
     this.world = world;
-    this.builders = under(world.profile ?? "current");
+    this.builders = under(world.release ?? "current");
     this.config = this.builders.configOf(world.self, 4, { checkpointInterval: 1, logWindow: world.logWindow });
     this.create = mutants([OPENED, ...(world.mistakes ?? [])]);
     this.stepOf = this.create(this.config, tools).stepOf;

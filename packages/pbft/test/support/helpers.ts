@@ -148,7 +148,7 @@ export const GENESIS: StableCheckpoint = { seq: seqNum(0), root: GENESIS_ROOT, p
 /** Returns the root that every correct replica has after slot `n`. */
 export const rootOf = (n: number): Digest => digestOf(`root ${n}`);
 
-// ── what depends on the profile ──
+// ── what depends on the release ──
 
 /** A new cluster has the compact view change. Release 0.3 is the last one with the classic view change. */
 export const BOTH_FORMS = ["current", "0.3"] as const;
@@ -197,14 +197,14 @@ export interface Builders {
   readonly leaving: (v: number, ...position: Position) => readonly Effect[];
 }
 
-export function under(profile: ReleaseName): Builders {
-  const isCompact = parametersOf(profile).compactViewChange === true;
+export function under(release: ReleaseName): Builders {
+  const isCompact = parametersOf(release).compactViewChange === true;
   return {
     configOf: (self, n = 4, parameters = {}, f = faultsTolerated(n)) => ({
       self: replicaId(self),
       epoch: EPOCH,
       quorums: quorums(n, f),
-      parameters: { ...parametersOf(profile), ...SMALL, ...parameters },
+      parameters: { ...parametersOf(release), ...SMALL, ...parameters },
       genesisRoot: GENESIS_ROOT,
     }),
     viewChangeOf: (sender, v, prepared = [], stable = GENESIS, done = stable.seq) => {

@@ -37,7 +37,7 @@ export type Delay = (at: {
 }) => number | undefined;
 
 export interface NetOptions {
-  readonly profile?: ReleaseName;
+  readonly release?: ReleaseName;
   readonly n?: number;
   readonly f?: number;
   readonly parameters?: Partial<Parameters>;
@@ -131,8 +131,8 @@ export class Net {
   }
 
   private configOf(id: number): EngineConfig {
-    const { n = 4, f, parameters, profile = "current" } = this.options;
-    return under(profile).configOf(id, n, { statusIntervalTicks: 5, ...parameters }, f);
+    const { n = 4, f, parameters, release = "current" } = this.options;
+    return under(release).configOf(id, n, { statusIntervalTicks: 5, ...parameters }, f);
   }
 
   private wallMs(id: number): number {

@@ -56,8 +56,8 @@ const select = (...list: readonly Signed<ViewChange>[]): ReturnType<typeof selec
 const newView = (b: Bench, signed: Signed<NewView>, from = 1): ReturnType<Bench["from"]> =>
   b.from(from, { type: "new-view", signed });
 
-describe.each(BOTH_FORMS)("selecting O (profile %s)", (profile) => {
-  const { viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("selecting O (release %s)", (release) => {
+  const { viewChangeOf } = under(release);
 
   test("nothing is proposed if nothing was prepared", () => {
     expect(select(viewChangeOf(0, 1), viewChangeOf(1, 1), viewChangeOf(3, 1)).proposals).toEqual([]);
@@ -89,14 +89,14 @@ describe.each(BOTH_FORMS)("selecting O (profile %s)", (profile) => {
       viewChangeOf(3, 1),
     );
     // A compact report names its slot, and no checkpoint.
-    expect(chosen).toEqual(profile === "current" ? { seq: 0, root: NULL_DIGEST, proof: [] } : stable);
+    expect(chosen).toEqual(release === "current" ? { seq: 0, root: NULL_DIGEST, proof: [] } : stable);
     expect(proposals).toEqual([{ seq: 3, digest: a.digest }]);
   });
 
   test("two digests certified in one view stop the replica, because more than f are faulty", () => {
     const conflicting = [p(0, 1), p(0, 1, c.digest)];
     const reports = conflicting.map((certificate, id) => viewChangeOf(id, 1, [certificate]).body);
-    expect(() => selectProposals(reports, profile === "current" ? conflicting : undefined)).toThrow(InvariantViolation);
+    expect(() => selectProposals(reports, release === "current" ? conflicting : undefined)).toThrow(InvariantViolation);
   });
 
   test("V is never empty", () => {
@@ -146,8 +146,8 @@ describe.each(BOTH_FORMS)("selecting O (profile %s)", (profile) => {
   });
 });
 
-describe.each(BOTH_FORMS)("the new primary (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("the new primary (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
   /** Replica 1, which leads view 1, has left view 0. */
   const leader = (): Bench => {
     const b = bench(configOf(1));
@@ -211,8 +211,8 @@ describe.each(BOTH_FORMS)("the new primary (profile %s)", (profile) => {
   });
 });
 
-describe.each(BOTH_FORMS)("installing (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("installing (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
 
   test("the NEW-VIEW is persisted first, and each proposal of O is persisted before its PREPARE", () => {
     const b = bench(configOf(2));
@@ -299,7 +299,7 @@ describe.each(BOTH_FORMS)("installing (profile %s)", (profile) => {
     expect(effects.filter((e) => e.type === "vote")).toEqual([]);
     expect([b.status().stableSeq, b.status().executedSeq]).toEqual([0, 0]);
     expect(b.status().waitingFor.join("; ")).toContain(
-      profile === "current" ? "decided slots up to 4 from primary 1" : "decided slots up to the stable checkpoint 4",
+      release === "current" ? "decided slots up to 4 from primary 1" : "decided slots up to the stable checkpoint 4",
     );
   });
 
@@ -328,9 +328,9 @@ describe.each(BOTH_FORMS)("installing (profile %s)", (profile) => {
 });
 
 describe.each(BOTH_FORMS)(
-  "an invalid NEW-VIEW for the awaited view is refused, and the replica tries the next view at once (profile %s)",
-  (profile) => {
-    const { configOf, leaving, viewChangeOf } = under(profile);
+  "an invalid NEW-VIEW for the awaited view is refused, and the replica tries the next view at once (release %s)",
+  (release) => {
+    const { configOf, leaving, viewChangeOf } = under(release);
     const vcs = [viewChangeOf(0, 1), viewChangeOf(1, 1, [p(0, 1), p(0, 2, c.digest)]), viewChangeOf(3, 1)];
     const good = newViewOf(1, vcs).body;
     const pp = (n: number, digest: typeof NULL_DIGEST): NewView["prePrepares"][number] => prePrepareOf(1, n, digest);
@@ -346,7 +346,7 @@ describe.each(BOTH_FORMS)(
         "an invalid view-change that changes nothing in O",
         {
           viewChanges: [
-            viewChangeOf(0, 1, profile === "current" ? [p(0, 1), p(0, 1)] : [preparedOf(0, 1, a.digest, [1])]),
+            viewChangeOf(0, 1, release === "current" ? [p(0, 1), p(0, 1)] : [preparedOf(0, 1, a.digest, [1])]),
             ...vcs.slice(1),
           ],
         },

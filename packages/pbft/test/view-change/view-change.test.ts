@@ -39,8 +39,8 @@ const viewChange = (
   from: number = signed.body.sender,
 ): ReturnType<Bench["from"]> => b.from(from, { type: "view-change", signed });
 
-describe.each(BOTH_FORMS)("leaving (profile %s)", (profile) => {
-  const { configOf, leaving } = under(profile);
+describe.each(BOTH_FORMS)("leaving (release %s)", (release) => {
+  const { configOf, leaving } = under(release);
 
   test("the departure is persisted before VIEW-CHANGE reports every prepared certificate above the low watermark, in order", () => {
     const b = bench(configOf(2));
@@ -59,7 +59,7 @@ describe.each(BOTH_FORMS)("leaving (profile %s)", (profile) => {
     const b = bench(configOf(2));
     const certificate = decideSlot(b, 2, 0, 1, a);
     b.request("x");
-    expect(acts(b.tick(10))).toEqual(profile === "current" ? leaving(1, [], GENESIS, 1) : leaving(1, [certificate]));
+    expect(acts(b.tick(10))).toEqual(release === "current" ? leaving(1, [], GENESIS, 1) : leaving(1, [certificate]));
   });
 
   test("the stable checkpoint is reported with its proof, and the slots at or below it are not", () => {
@@ -96,8 +96,8 @@ describe.each(BOTH_FORMS)("leaving (profile %s)", (profile) => {
   });
 });
 
-describe.each(BOTH_FORMS)("validity: an invalid VIEW-CHANGE is discarded whole (profile %s)", (profile) => {
-  const { configOf, leaving, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("validity: an invalid VIEW-CHANGE is discarded whole (release %s)", (release) => {
+  const { configOf, leaving, viewChangeOf } = under(release);
   const p = (v: number, n: number): PreparedCertificate =>
     preparedOf(v, n, a.digest, [0, 1, 2, 3].filter((id) => id !== v % 4).slice(0, 2));
   const forged = (change: Partial<ViewChange>): Signed<ViewChange> => sign({ ...viewChangeOf(3, 5).body, ...change });
@@ -111,7 +111,7 @@ describe.each(BOTH_FORMS)("validity: an invalid VIEW-CHANGE is discarded whole (
   ];
 
   test.each<Case>([
-    ...(profile === "0.3" ? invalidProofs : []),
+    ...(release === "0.3" ? invalidProofs : []),
     ["a position above which slots are not exact numbers", viewChangeOf(3, 5, [], stableOf(2 ** 52 + 2, [0, 1, 3]))],
     ["a certificate of the view it goes to", viewChangeOf(3, 5, [p(5, 1)])],
     ["a certificate of a later view", viewChangeOf(3, 5, [p(6, 1)])],
@@ -162,9 +162,9 @@ describe.each(BOTH_FORMS)("validity: an invalid VIEW-CHANGE is discarded whole (
 });
 
 describe.each(BOTH_FORMS)(
-  "the join rule takes the (f + 1)-th highest view among the others (profile %s)",
-  (profile) => {
-    const { configOf, leaving, viewChangeOf } = under(profile);
+  "the join rule takes the (f + 1)-th highest view among the others (release %s)",
+  (release) => {
+    const { configOf, leaving, viewChangeOf } = under(release);
 
     test("a single other replica moves nobody, whichever views it asks for", () => {
       const b = bench(configOf(2));
@@ -214,7 +214,7 @@ describe.each(BOTH_FORMS)(
 );
 
 describe("learning from a VIEW-CHANGE", () => {
-  test("its checkpoint proof counts (profile 0.3)", () => {
+  test("its checkpoint proof counts (release 0.3)", () => {
     const { configOf, viewChangeOf } = under("0.3");
     const b = bench(configOf(2));
     for (const n of [1, 2]) decideSlot(b, 2, 0, n, batchOf(`s${n}`));
@@ -224,8 +224,8 @@ describe("learning from a VIEW-CHANGE", () => {
   });
 });
 
-describe.each(BOTH_FORMS)("after leaving a view (profile %s)", (profile) => {
-  const { configOf } = under(profile);
+describe.each(BOTH_FORMS)("after leaving a view (release %s)", (release) => {
+  const { configOf } = under(release);
 
   test("a replica votes neither in that view nor in the next before its NEW-VIEW", () => {
     const b = bench(configOf(2));

@@ -40,8 +40,8 @@ const memory = { nonce: digestOf("nonce") };
 const recordsOf = (effects: readonly Effect[]): readonly LogRecord[] =>
   effects.flatMap((e) => (e.type === "persist" ? [e.record] : []));
 
-describe.each(BOTH_FORMS)("holding VIEW-CHANGEs (profile %s)", (profile) => {
-  const { configOf, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("holding VIEW-CHANGEs (release %s)", (release) => {
+  const { configOf, viewChangeOf } = under(release);
 
   test("a copy is ignored, and a different one for the same view is evidence that is verified once", () => {
     const b = bench(configOf(2));
@@ -95,14 +95,14 @@ describe.each(BOTH_FORMS)("holding VIEW-CHANGEs (profile %s)", (profile) => {
     const evidence = bench(configOf(2))
       .from(3, toPrimary(signed))
       .map((e) => e.type === "rejected" && e.evidence);
-    expect(evidence).toEqual([profile === "0.3" ? { type: "forged", signed } : undefined]);
+    expect(evidence).toEqual([release === "0.3" ? { type: "forged", signed } : undefined]);
   });
 
   test.each([1, 2])("replica %i sends its certificates separately only as a backup with a compact report", (self) => {
     const b = bench(configOf(self));
     const signed = viewChangeOf(self, 1, [prepareSlot(b, self, 0, 1, a)]);
     leave(b);
-    expect(b.own(signed)).toEqual(profile === "current" && self === 2 ? [send(1, toPrimary(signed))] : []);
+    expect(b.own(signed)).toEqual(release === "current" && self === 2 ? [send(1, toPrimary(signed))] : []);
   });
 
   test("a replica that has prepared nothing sends no attachment", () => {
@@ -125,8 +125,8 @@ describe.each(BOTH_FORMS)("holding VIEW-CHANGEs (profile %s)", (profile) => {
   });
 });
 
-describe.each(BOTH_FORMS)("building a NEW-VIEW (profile %s)", (profile) => {
-  const { configOf, leaving, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("building a NEW-VIEW (release %s)", (release) => {
+  const { configOf, leaving, viewChangeOf } = under(release);
   const hear = (b: Bench, v: number, ids: readonly number[]) =>
     ids.flatMap((id) => b.from(id, toPrimary(viewChangeOf(id, v))));
 
@@ -147,8 +147,8 @@ describe.each(BOTH_FORMS)("building a NEW-VIEW (profile %s)", (profile) => {
   });
 });
 
-describe.each(BOTH_FORMS)("the bounds of installing a NEW-VIEW (profile %s)", (profile) => {
-  const { configOf, leaving, viewChangeOf } = under(profile);
+describe.each(BOTH_FORMS)("the bounds of installing a NEW-VIEW (release %s)", (release) => {
+  const { configOf, leaving, viewChangeOf } = under(release);
   const stable = (seq: number) => stableOf(seq, [0, 1, 3]);
   // The null batch has no payload to wait for.
   const empty = (seq: number) => preparedOf(0, seq, NULL_DIGEST, [1, 3]);
@@ -182,7 +182,7 @@ describe.each(BOTH_FORMS)("the bounds of installing a NEW-VIEW (profile %s)", (p
     const b = bench(configOf(2));
     expect(accepted(begin(b, [empty(9)], 6))).toEqual([]);
     const effects =
-      profile === "current"
+      release === "current"
         ? [2, 4, 6].flatMap((seq) => reach(b, seq))
         : b.step({ type: "transferred", stable: stable(6), obsolete: [] });
     expect(accepted(effects)).toEqual([7, 8, 9]);
