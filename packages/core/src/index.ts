@@ -53,8 +53,6 @@ export {
   CATCH_UP_TICKS_MAX,
   leaseMs,
   DEFAULT_PARAMETERS,
-  TODAYS_PARAMETERS,
-  WINDOW,
   LATER_PARAMETERS,
   PARAMETER_DEFAULTS,
   withParameters,
@@ -304,7 +302,8 @@ export {
 export { claimsOf, compactContents, reportOf, type Reporting } from "./protocol/report.ts";
 export { HELD_ENTRY_BYTES, ownBytes, ownText } from "./values/held.ts";
 export { refuseOldValues, REQUIRED_SWITCHES } from "./config/old-values.ts";
-export { isSwitchedOn, SWITCHES, todaysSwitches, type Switch, type SwitchName } from "./config/switches.ts";
+export { isSwitchedOn, SWITCHES, type Switch, type SwitchName } from "./config/switches.ts";
+export { TODAYS_PARAMETERS, todaysSwitches, WINDOW } from "./config/todays-rules.ts";
 export { isAfter, OLDEST_PEER, RELEASE, RELEASES, type Release } from "./config/releases.ts";
 export { adviceOn } from "./application/work-advice.ts";
 export { IF_NEWER } from "./config/config-invalid.ts";

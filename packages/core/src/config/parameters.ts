@@ -3,7 +3,7 @@ import { IF_NEWER, invalid, range } from "./config-invalid.ts";
 import { traitsOf, type EngineName } from "./engines.ts";
 import { logWindowMax, PAGE_SPLIT_BYTES_MAX, STATE_BITS_MAX } from "../protocol/message-limits.ts";
 import type { Quorums } from "../protocol/quorum.ts";
-import { SWITCHES, todaysSwitches, type SwitchName } from "./switches.ts";
+import { SWITCHES, type SwitchName } from "./switches.ts";
 
 /**
  * The protocol parameters. A tick lasts `TICK_MS` milliseconds. Every bound is enforced, and the manual lists them
@@ -227,12 +227,6 @@ export const LATER_PARAMETERS: Readonly<Required<Pick<Parameters, SwitchName>>> 
 
 /** Every parameter that a cluster file may name, with its default for small clusters. */
 export const PARAMETER_DEFAULTS: Readonly<Required<Parameters>> = { ...DEFAULT_PARAMETERS, ...LATER_PARAMETERS };
-
-/** All parameters that a new, small PBFT cluster gets. */
-export const TODAYS_PARAMETERS: Parameters = { ...DEFAULT_PARAMETERS, ...todaysSwitches() };
-
-/** Without the compact view change, the defaults of these parameters shrink in a large cluster. */
-export const WINDOW: readonly (keyof Parameters)[] = ["checkpointInterval", "logWindow", "pipelineDepth"];
 
 /** Applies the given parameters over the defaults. The result has the canonical form that the cluster id hashes. */
 export function withParameters(defaults: Parameters, given: Partial<Parameters>): Parameters {

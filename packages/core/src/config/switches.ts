@@ -3,8 +3,6 @@
  * value that an absent switch means, and the value that a new cluster gets. An absent value decides cluster ids and
  * stored results, so it must not change. A new row must keep the rules of `compatibility.ts`.
  */
-import type { EngineName } from "./engines.ts";
-import type { Parameters } from "./parameters.ts";
 
 /** The optional members of `Parameters`. `PARAMETER_DEFAULTS` does not compile if one is missing here. */
 export type SwitchName =
@@ -97,10 +95,4 @@ export const SWITCHES: readonly Switch[] = Object.entries(TABLE).map(([name, row
 export function isSwitchedOn(parameters: Partial<Record<SwitchName, unknown>>, name: SwitchName): boolean {
   const value = parameters[name];
   return value !== undefined && value !== TABLE[name].absent;
-}
-
-/** Returns the switches that a new cluster with this engine gets, with their values. */
-export function todaysSwitches(engine: EngineName | "pbft" = "pbft"): Partial<Parameters> {
-  const on = SWITCHES.filter(({ current, only = engine }) => current !== undefined && only === engine);
-  return Object.fromEntries(on.map(({ name, current }) => [name, current]));
 }
