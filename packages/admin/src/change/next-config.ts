@@ -6,6 +6,7 @@ import {
   faultsTolerated,
   invalidOption,
   oldestVersionOf,
+  refuseOldValues,
   replicaId,
   traitsOf,
   withParameters,
@@ -43,7 +44,7 @@ export interface Goal {
   readonly app?: Application | undefined;
   readonly appVersion?: number;
   /**
-   * Adopts every switch of the current profile that the cluster lacks and can adopt. `parameters` and `appVersion` win.
+   * Adopts every switch of a new cluster that this cluster lacks and can adopt. `parameters` and `appVersion` win.
    * An object also names the rules and the switches that new clusters of the application get.
    */
   readonly upgrade?: boolean | Pick<Goal, "appVersion" | "parameters">;
@@ -114,7 +115,7 @@ function rulesOf(current: Approval, { app, appVersion }: Goal): Approval {
 
 /**
  * Returns the configuration of the epoch after `current`.
- * @throws AdminError for an invalid option.
+ * @throws AdminError for an invalid option, and NarsesError CONFIG_INVALID for a return to old rules.
  */
 export function nextConfig({ moved, reads: currentReads, ...current }: ClusterConfig, goal: Goal): ClusterConfig {
   const joining = goal.members ?? [];
@@ -137,6 +138,8 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
   const chosen = goal.clients && { admitsByParty: goal.clients === "application" };
   if (clients === "listed" || reads === "listed")
     keys.push(...joining.flatMap((member) => ("version" in member ? clientKeysOf(member) : [])));
+  const parameters = withParameters(DEFAULT_PARAMETERS, { ...current.parameters, ...chosen, ...goal.parameters });
+  refuseOldValues(parameters, current.parameters);
   return {
     ...rest,
     ...(admins !== undefined && admins !== "replicas" && { admins }),
@@ -151,6 +154,6 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
     ...rulesOf(current, goal),
     clients,
     clientKeys: [...new Set(keys)],
-    parameters: withParameters(DEFAULT_PARAMETERS, { ...current.parameters, ...chosen, ...goal.parameters }),
+    parameters,
   };
 }
