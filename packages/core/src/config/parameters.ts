@@ -154,8 +154,8 @@ export interface Parameters {
    */
   readonly compactViewChange?: boolean;
   /**
-   * Lets replicas and mirrors keep large pages of the state in append-only files, so that a large state costs far fewer
-   * writes. New clusters have it. A directory that has used it keeps this format, even if it is switched off.
+   * Has no effect, because every replica and mirror keeps large pages of the state in append-only files. It stays in the
+   * cluster file, whose hash is the cluster id.
    */
   readonly pageLog?: boolean;
   /**

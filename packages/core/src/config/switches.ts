@@ -70,12 +70,12 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
   pageLog: {
     absent: false,
     current: true,
-    without: "a large state costs many more writes",
+    without: "a replica of release 0.7 needs many more writes for a large state",
   },
   executionVersion: {
     absent: 1,
     current: 2,
-    without: "a long invalid request can fork the replicas, they notice a fork late, and a primary can starve a client",
+    without: "a long invalid request can fork the replicas, and a primary can starve a client",
   },
   idempotencyKeysMax: { absent: 0 },
   pageSplitBytes: {
