@@ -197,7 +197,7 @@ test("a subscriber gets all events when three replicas become the one that had s
 });
 
 test("a repeated bundle counts as repeated after a liar has executed the operation that the others abandon", async () => {
-  const options = { seed: 599526832, aged: true, drawsFeatures: true, traceLines: 20_000 };
+  const options = { seed: 599526832, aged: true, changes: 0, drawsFeatures: true, traceLines: 20_000 };
   const result = await simulateAt("replica", undefined, options);
   expect(failure(result)).toBeUndefined();
   expect(String(result.trace)).toMatch(/r0! +# retries the slow operation/);
