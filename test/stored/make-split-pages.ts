@@ -9,8 +9,9 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { hasher } from "@narses/crypto";
 import { bucketOf } from "@narses/storage";
-import { connect, createCluster, silentLogger, startReplica } from "narses";
+import { connect, silentLogger, startReplica } from "narses";
 import { runCommandLine } from "../../packages/cli/src/command-line.ts";
+import { createOldCluster } from "../support/old-cluster.ts";
 import { reservePorts } from "../support/ports.ts";
 import { rules } from "./rules.ts";
 
@@ -29,7 +30,7 @@ const parameters = { pageSplitBytes: 0, checkpointInterval: 16, logWindow: 32 };
 const {
   homes: [home = ""],
   clusterPath,
-} = await createCluster(dir, { replicas: 1, port: (await reservePorts(1))[0] ?? 0, parameters });
+} = await createOldCluster(dir, { replicas: 1, port: (await reservePorts(1))[0] ?? 0, parameters });
 const replica = await startReplica({ home, app: rules, logger: silentLogger, cacheBytes: 1 << 20 });
 const client = await connect({ cluster: clusterPath });
 for (const [i, put] of aimed.entries())

@@ -18,7 +18,7 @@ import {
 import { hasher } from "@narses/crypto";
 import { lockDataDirectory, openSnapshotFile } from "@narses/storage";
 import { blockHash } from "@narses/wire";
-import { createCluster, type CreateClusterOptions, type CreatedCluster } from "../home/create-cluster.ts";
+import { createClusterWith, type CreateClusterOptions, type CreatedCluster } from "../home/create-cluster.ts";
 import { addressesBeyondLoopback } from "../home/open-access.ts";
 import { loadCluster } from "../home/cluster-file.ts";
 import { loadHomeFiles } from "../home/home.ts";
@@ -125,7 +125,7 @@ export async function createSuccessor(
   // Such a cluster was never open to the network, so a successor on other machines gets the default of a new one.
   const isOpenOnLoopback =
     old.clients === "open" && old.reads === undefined && addressesBeyondLoopback(old.replicas).length === 0;
-  const made = await createCluster(directory, {
+  const settings: CreateClusterOptions = {
     name: old.name,
     ...(replicas === old.replicas.length && { f: old.f }),
     ...layout,
@@ -142,7 +142,8 @@ export async function createSuccessor(
     // new cluster starts at that number, so it cannot mistake any of those records for its own next epoch.
     epoch: old.epoch + 1,
     parameters: { ...KEPT_OFF, ...old.parameters },
-  });
+  };
+  const made = await createClusterWith(directory, settings, { names: [], write: () => {}, inherited: old.parameters });
   beginApproval(directory, made.cluster, epochs);
   return { ...made, origin };
 }

@@ -12,6 +12,7 @@ import {
   NarsesError,
   PARAMETER_DEFAULTS,
   PRIVATE_FILES,
+  refuseOldValues,
   rulesFolderOf,
   type Application,
   type Approval,
@@ -117,11 +118,13 @@ export interface CreatedCluster {
   readonly created: boolean;
 }
 
-/** Further files in the directory of a new cluster. */
+/** What a service or a restore adds to a new cluster: further files in its directory, or a predecessor. */
 interface Extras {
   readonly names: readonly string[];
   /** Writes them before the cluster file. After a crash, it is called again. */
   write(cluster: ClusterConfig): void;
+  /** The parameters of the cluster that this one continues. It may keep their old values. */
+  readonly inherited?: Parameters;
 }
 
 export const IGNORED: string = `# Keys and data stay out of commits. cluster.json is public.
@@ -353,6 +356,7 @@ async function assemble(
   const paths = { clusterPath, homes: [], adminKeyPath: "", adminPublicKey: adminKey };
   if (found === undefined) {
     const cluster = configOf(directory, completed, adminKey, replicas);
+    refuseOldValues(cluster.parameters, extras.inherited);
     makeSyncedDirectory(directory);
     extras.write(cluster);
     replaceFile(clusterPath, json(cluster));
@@ -414,6 +418,7 @@ export async function createClusterWith(
     addresses: addressesOf(endpoints[i]),
   }));
   const cluster = configOf(directory, options, admin.publicKey, replicas);
+  refuseOldValues(cluster.parameters, extras.inherited);
   // Nothing is written until every check has passed.
   for (const home of homes) makeSyncedDirectory(home);
   replaceFile(join(directory, ".gitignore"), IGNORED);

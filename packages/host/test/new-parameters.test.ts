@@ -1,21 +1,24 @@
 /** A new cluster has today's parameters, and input that this release does not know is explained. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { parseClusterFile } from "@narses/client";
 import { TODAYS_PARAMETERS } from "@narses/core";
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 import { createCluster, createMember, parseCluster } from "../src/index.ts";
 
 const root = suiteDirectory();
 
-afterEach(() => {
-  vi.restoreAllMocks();
-});
-
 test("a new cluster gets today's parameters, and a parameter that is given wins", async () => {
   expect((await createCluster(join(root, "usual"))).cluster.parameters).toEqual(TODAYS_PARAMETERS);
   const given = await createCluster(join(root, "given"), { parameters: { workMax: 50_000 } });
   expect(given.cluster.parameters).toEqual({ ...TODAYS_PARAMETERS, workMax: 50_000 });
+});
+
+test("a new cluster cannot have old rules, and the refusal leaves no file", async () => {
+  const creating = createCluster(join(root, "old"), { parameters: { executionVersion: 1 } });
+  await expect(creating).rejects.toMatchObject({ data: { field: "parameters.executionVersion" } });
+  expect(existsSync(join(root, "old"))).toBe(false);
 });
 
 test("both parsers answer the cluster file of a newer release with the advice to upgrade", async () => {
