@@ -279,7 +279,7 @@ describe("client.readRange", () => {
 
   it("is refused in a cluster without orderedKeys, and for an invalid range", async () => {
     const old = new InProcess(
-      testCluster(1, { profile: "0.1", parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 } }),
+      testCluster(1, { release: "0.1", parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 } }),
     );
     onTestFinished(() => old.stop());
     await old.startAll();

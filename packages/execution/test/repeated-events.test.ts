@@ -21,8 +21,8 @@ const app = defineStateMachine({
 });
 
 /** Executes the same bundle in two slots, and returns both blocks. */
-function orderedTwice(profile: ReleaseName) {
-  const tools = testCluster(4, { profile });
+function orderedTwice(release: ReleaseName) {
+  const tools = testCluster(4, { release });
   const state = new FakeState();
   const header = genesisHeader(state.root());
   const head = { header, hash: blockHash(hasher, header) };
@@ -42,8 +42,8 @@ test("only the first block has events for subscribers, and both give the client 
 test.each([
   ["as release 0.2 stored it, without the parameter", "0.2", "04000100000002a16101"],
   ["with a status of its own, with the parameter", "current", "05000100000002a16101"],
-] as const)("a repeated result is stored %s", (_, profile, stored) => {
-  expect(toHex(orderedTwice(profile)[1]?.results[0]?.[0] ?? new Uint8Array())).toBe(stored);
+] as const)("a repeated result is stored %s", (_, release, stored) => {
+  expect(toHex(orderedTwice(release)[1]?.results[0]?.[0] ?? new Uint8Array())).toBe(stored);
 });
 
 test("a stranger who submits an unsigned change with the parameter gets the result that release 0.2 gives", () => {

@@ -109,7 +109,7 @@ describe("equivocation comes with both signed messages", () => {
 
   test("an invalid certificate accuses its signer and not its sender, and a forged request accuses the primary", () => {
     // Only the classic VIEW-CHANGE has certificates under its signature.
-    const classic = testCluster(4, { profile: "0.3", parameters: WINDOWS });
+    const classic = testCluster(4, { release: "0.3", parameters: WINDOWS });
     const bad = classic.prepared(1, A);
     const bytes = bad.prepares[0]?.frame.bytes.slice() ?? new Uint8Array(0);
     bytes[bytes.length - 1] = (bytes[bytes.length - 1] ?? 0) ^ 1;

@@ -36,7 +36,7 @@ describe("cluster file", () => {
       genesis: null,
       parameters: DEFAULT_PARAMETERS,
     });
-    expect(clusterId(hasher, short)).toBe(testCluster(4, { profile: "0.1" }).clusterId);
+    expect(clusterId(hasher, short)).toBe(testCluster(4, { release: "0.1" }).clusterId);
     expect(parseCluster({ version, name, f, replicas, parameters: { pipelineDepth: 4 } }).parameters).toEqual({
       ...DEFAULT_PARAMETERS,
       pipelineDepth: 4,

@@ -61,10 +61,10 @@ class Cluster {
 
 async function cluster(
   timeouts: { readonly requestTimeoutTicks?: number } = {},
-  profile: ReleaseName = "current",
+  release: ReleaseName = "current",
 ): Promise<Cluster> {
   const tools = testCluster(4, {
-    profile,
+    release,
     parameters: { checkpointInterval: K, logWindow: L, pipelineDepth: 2, ...timeouts },
   });
   const c = new Cluster();
@@ -149,8 +149,8 @@ test("an interrupted --rejoin leaves the last view unknown, even if the next sta
 describe("a lost data directory", () => {
   test.each(["current", "0.3"] as const)(
     "is refused with advice, and with --rejoin the replica fetches the state, serves, and later votes again (%s)",
-    async (profile) => {
-      const c = await cluster({}, profile);
+    async (release) => {
+      const c = await cluster({}, release);
       await c.order(3 * L);
       await c.replica(3).stop();
       await rm(join(c.homes[3] ?? "", "data"), { recursive: true });

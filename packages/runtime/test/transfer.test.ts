@@ -27,9 +27,9 @@ afterEach(async () => {
   running = undefined;
 });
 
-function cluster(profile: ReleaseName = "current"): InProcess {
+function cluster(release: ReleaseName = "current"): InProcess {
   running = new InProcess(
-    testCluster(4, { profile, parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 } }),
+    testCluster(4, { release, parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 } }),
     shelf as StateMachine,
   );
   running.bucketBits = 8;
@@ -247,8 +247,8 @@ describe("a diverged state", () => {
     };
   };
 
-  async function diverging(profile?: ReleaseName): Promise<{ c: InProcess; client: TestClient; open: () => void }> {
-    const c = cluster(profile);
+  async function diverging(release?: ReleaseName): Promise<{ c: InProcess; client: TestClient; open: () => void }> {
+    const c = cluster(release);
     let open = false;
     c.tamper = (_from, to, frame) => (to === 3 && !open && isAnswer(frame) ? undefined : frame);
     for (const id of [0, 1, 2]) await c.start(id);
@@ -317,9 +317,9 @@ describe("a diverged state", () => {
     ["0.2", 3],
     ["0.1", 2],
   ] as const)(
-    "is repaired from the others, page by page, and names the first key that differed (profile %s)",
-    async (profile, pages) => {
-      const { c, client, open } = await diverging(profile);
+    "is repaired from the others, page by page, and names the first key that differed (release %s)",
+    async (release, pages) => {
+      const { c, client, open } = await diverging(release);
       open();
       await until("replica 3 is repaired", () => status(c, 3).lastTransfer !== null);
       const { lastTransfer, halted } = status(c, 3);

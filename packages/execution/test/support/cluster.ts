@@ -83,7 +83,7 @@ export interface TestCluster {
 export function testCluster(
   n = 4,
   options: {
-    readonly profile?: ReleaseName;
+    readonly release?: ReleaseName;
     readonly parameters?: Partial<Parameters>;
     readonly clients?: readonly SigningKey[];
     readonly genesis?: unknown;
@@ -106,7 +106,7 @@ export function testCluster(
     })),
     clients: options.clients === undefined ? "open" : "listed",
     clientKeys: (options.clients ?? []).map((key) => toHex(key.publicKey)),
-    parameters: { ...parametersOf(options.profile ?? "current"), ...options.parameters },
+    parameters: { ...parametersOf(options.release ?? "current"), ...options.parameters },
     genesis: options.genesis ?? null,
   };
   const clusterId = clusterIdOf(hasher, cluster);

@@ -22,7 +22,7 @@ export const members = (n: number): readonly ReplicaInfo[] => Array.from({ lengt
 export const names = (n: number): readonly string[] => Array.from({ length: n }, (_, index) => `replica ${index}`);
 
 /** Builds a cluster with a checkpoint interval of 8 and a log window of 16. */
-export const clusterOf = (n: number, profile: ReleaseName = "current"): ClusterConfig => ({
+export const clusterOf = (n: number, release: ReleaseName = "current"): ClusterConfig => ({
   version: 1,
   name: "changes",
   epoch: epoch(0),
@@ -31,6 +31,6 @@ export const clusterOf = (n: number, profile: ReleaseName = "current"): ClusterC
   clients: "open",
   clientKeys: [],
   genesis: null,
-  parameters: { ...parametersOf(profile), checkpointInterval: 8, logWindow: 16, pipelineDepth: 4 },
+  parameters: { ...parametersOf(release), checkpointInterval: 8, logWindow: 16, pipelineDepth: 4 },
   replicas: members(n),
 });
