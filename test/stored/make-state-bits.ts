@@ -1,7 +1,7 @@
 /**
  * Makes a sample, FILE.tar.gz, for `state-bits.test.ts`: the home of a replica with `stateBits: 20`, whose state holds
  * pages that were written ahead of their checkpoint. Run it when one of these formats is new, and keep older samples.
- * With `--checkpoint-roots` or `--page-log` after the file, the cluster also has that parameter.
+ * With `--checkpoint-roots` after the file, the cluster also has that parameter.
  * node --conditions=@narses/source test/stored/make-state-bits.ts FILE.tar.gz
  */
 import { spawnSync } from "node:child_process";
@@ -14,8 +14,7 @@ import { rules } from "./rules.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "narses-sample-"));
 const checkpointRoots = process.argv.includes("--checkpoint-roots");
-const pageLog = process.argv.includes("--page-log");
-const parameters = { stateBits: 20, checkpointRoots, pageLog, checkpointInterval: 16, logWindow: 32 };
+const parameters = { stateBits: 20, checkpointRoots, checkpointInterval: 16, logWindow: 32 };
 const {
   homes: [home = ""],
   adminKeyPath,
