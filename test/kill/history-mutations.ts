@@ -44,6 +44,6 @@ export const HISTORY_MUTATIONS: readonly Mutation[] = [
   {
     ...PRUNING,
     name: "history: the pruner does not wait for the archive",
-    edits: [edit("runtime/src/transfer/pruner.ts", "Math.min(old, archiveMark.seq ?? old)", "old")],
+    edits: [edit("runtime/src/transfer/pruner.ts", "Math.min(old, expendable)", "old")],
   },
 ];

@@ -74,7 +74,7 @@ export async function firstDifference({ app, cluster, blocks }: StoredChain): Pr
   const chain = await startChain(app, cluster);
   for (const [index, { batch, hash, appVersion }] of blocks.entries()) {
     const decoded = chain.codec.decodeBatch(batch);
-    if (!decoded.ok) throw new Error(`block ${index + 1} cannot be decoded: ${decoded.rejection.detail}`);
+    if (!decoded.ok) throw new RangeError(`block ${index + 1} cannot be decoded: ${decoded.rejection.detail}`);
     if (chain.execute(decoded.value, appVersion).hash !== hash) return index + 1;
   }
   return undefined;
