@@ -58,3 +58,4 @@ export {
   type Pages,
 } from "./listen/pages.ts";
 export { openProbePorts, parseProbeUrls } from "./listen/probe-ports.ts";
+export { CHALLENGES } from "./listen/challenges.ts";

@@ -11,6 +11,7 @@ import { nameOfToken } from "../listen/tickets.ts";
 import { bearerToken, mayAct, type TokenRole, type Tokens } from "../listen/tokens.ts";
 import type { Caller } from "./fair-share.ts";
 import { isLoopback, networkOf } from "../listen/address.ts";
+import { CHALLENGES } from "../listen/challenges.ts";
 
 /** The rate-limit cost of a request that the replicas must order. */
 export const ORDERED_COST = 5;
@@ -65,11 +66,12 @@ function checkToken(request: Request, tokens: Tokens, needed: TokenRole): void {
   if (role === undefined) {
     const problem = token === undefined ? "requires a token" : "does not know this token";
     const message = `this gateway ${problem}; send the header "authorization: Bearer TOKEN"`;
-    throw new HttpError(401, "TOKEN_NEEDED", message).withHeader("www-authenticate", "Bearer");
+    const challenge = token === undefined ? CHALLENGES.missing : CHALLENGES.invalid;
+    throw new HttpError(401, "TOKEN_NEEDED", message).withHeader("www-authenticate", challenge);
   }
   if (mayAct(role, needed)) return;
   const message = `this request needs a token with the role ${needed}, but yours has the role ${role}`;
-  throw new HttpError(403, "ROLE_LACKING", message);
+  throw new HttpError(403, "ROLE_LACKING", message).withHeader("www-authenticate", CHALLENGES.insufficient);
 }
 
 /** A request, as Hono's context or a stream of the WebSocket has it. */
@@ -132,7 +134,7 @@ export function createGuard({ tokens, ownTokens, rate, behindProxy }: MirrorGate
       if (ticket === undefined) return checkToken(req.raw, tokens, "reader");
       if (atOnce(tokens.admitsTicket?.(ticket), "admitsTicket must be synchronous") === true) return;
       const message = "the ticket is invalid or has expired; get a new one from POST /events/ticket";
-      throw new HttpError(401, "TOKEN_NEEDED", message, "ticket").withHeader("www-authenticate", "Bearer");
+      throw new HttpError(401, "TOKEN_NEEDED", message, "ticket").withHeader("www-authenticate", CHALLENGES.invalid);
     },
     charge: ({ env }, cost) => limit?.charge(addressOf(env), cost),
   };

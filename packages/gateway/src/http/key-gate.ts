@@ -13,6 +13,7 @@ import { provenKey } from "./live-request.ts";
 import type { GatewayGuard, MirrorGatewayOptions } from "./options.ts";
 import { requireListedReader, strangerRefused, strangersMayRead, strangersMaySubmit } from "./strangers.ts";
 import type { TokenRole } from "../listen/tokens.ts";
+import { CHALLENGES } from "../listen/challenges.ts";
 
 /** Resolves if the caller may see block `seq`, and everything before it. @throws HttpError otherwise. */
 export type MayShow = (seq: number) => Promise<void>;
@@ -22,7 +23,7 @@ const keyNeeded = (): HttpError =>
     401,
     "KEY_NEEDED",
     "in this cluster every request names a key; use connectGateway, or a token with a key of its own",
-  ).withHeader("www-authenticate", "Bearer");
+  ).withHeader("www-authenticate", CHALLENGES.missing);
 
 const mirrorNeeded = (): HttpError =>
   new HttpError(503, "UNAVAILABLE", "this cluster admits by party, which only `narses serve --mirror` can check");

@@ -4,6 +4,7 @@
  */
 import { toHex, type ClusterConfig } from "@narses/core";
 import { HttpError } from "./http-error.ts";
+import { CHALLENGES } from "../listen/challenges.ts";
 
 export const strangersMayRead = ({ reads }: ClusterConfig): boolean => reads === undefined;
 
@@ -16,7 +17,7 @@ export function strangerRefused(code: "TOKEN_NEEDED" | "KEY_NEEDED" = "TOKEN_NEE
   const message =
     'this cluster admits only known keys, so send the header "authorization: Bearer TOKEN" with the token that the ' +
     "gateway has printed; if it has printed none, start it again, or start it with --tokens";
-  return new HttpError(401, code, message).withHeader("www-authenticate", "Bearer");
+  return new HttpError(401, code, message).withHeader("www-authenticate", CHALLENGES.missing);
 }
 
 /** @throws HttpError ACCESS_DENIED if the cluster lists its readers, and this key is not among them. */

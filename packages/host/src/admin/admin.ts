@@ -15,6 +15,7 @@ import {
 } from "../limits.ts";
 import { certificateMetric } from "./certificate-metric.ts";
 import {
+  CHALLENGES,
   createHttpServer,
   isLoopback,
   jsonPage,
@@ -94,7 +95,7 @@ async function serve(sources: AdminSources, isAdmitted: boolean, response: Serve
   const isPublic = isProbe || (!knowsClients(sources) && METRICS.includes(path));
   if (!isPublic && !isAdmitted) {
     if (!knowsClients(sources)) return refuse(403, ONLY_PROBES);
-    response.setHeader("www-authenticate", "Bearer");
+    response.setHeader("www-authenticate", CHALLENGES.missing);
     const how = sources.tokenFile === undefined ? "a client certificate" : 'the header "authorization: Bearer TOKEN"';
     return refuse(401, `this page needs ${how}`);
   }
