@@ -153,7 +153,8 @@ test("a plan that replaces a party expels its keys, unless the planner says that
   const keysOf = (...homes: string[]) =>
     Promise.all(homes.map(async (home) => (await loadMember(site.path(`${home}/member.json`))).adminKey));
   const plan = (file: string, flags: string) => `cluster plan @${file} --dir @a --member @e/member.json${flags}`;
-  await site.expectOutput(plan("plan.json", ""), 2, /takes over replica 3.*--leaving FILE/);
+  await site.expectOutput(plan("plan.json", ""), 2, /party of replica 3 leaves.*--leaving FILE/);
+  await site.expectOutput("cluster plan @plan.json --dir @a --replicas 3", 2, /party of replica 3 leaves/);
   await site.expectOutput(plan("plan.json", " --leaving @a/member.json"), 2, /neither replaces nor removes/);
   const expelling = await site.ok(plan("plan.json", " --leaving @d/member.json"));
   expect(expelling).toHaveProperty("next.clientKeys", await keysOf("a", "b", "c", "e"));

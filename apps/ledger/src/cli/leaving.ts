@@ -18,7 +18,11 @@ async function rightsOfKey(ledger: LedgerClient, publicKey: string): Promise<rea
 /** Returns a sentence for each right, with the step that ends it. */
 export async function rightsOf(keys: readonly string[], client: Client): Promise<readonly string[]> {
   const ledger = new LedgerClient(client);
-  const rights: string[] = [];
+  const { assets } = (await ledger.ask({ type: "assets" })).result;
+  // This comes first, because an issuer without a role cannot hand its asset on, and the admins then need a week.
+  const rights = assets
+    .filter(({ issuer }) => keys.includes(issuer))
+    .map(({ code, issuer }) => `The key ${issuer} issues ${code}, so first let it hand that on with \`asset issuer\`.`);
   for (const key of keys) rights.push(...(await rightsOfKey(ledger, key)));
   if (!behavioursOf({ version: await rulesOfLedger(ledger) }).hasPartyKeys) return rights;
   const { parties } = (await ledger.ask({ type: "grants" })).result;

@@ -9,7 +9,14 @@ import type { History } from "../upgrade/differences.ts";
 import type { Goal } from "./next-config.ts";
 
 /** Returns one sentence for each right that the application still gives to the party, with the step that ends it. */
-export type RightsOf = (party: MemberFile) => Promise<readonly string[]>;
+type RightsOf = (party: MemberFile) => Promise<readonly string[]>;
+
+export interface LeavingOptions {
+  /** Asks the application about each party in `leaving`. The plan is refused while one still has a right there. */
+  readonly rightsOf?: RightsOf | undefined;
+  /** Whether each replica belongs to a party of its own, which then leaves with it. */
+  readonly hasParties?: boolean | undefined;
+}
 
 const KEEP = "To let the old party keep its access, add --keep-old-rights";
 
@@ -19,19 +26,21 @@ const replicaOf = (history: History, { publicKey }: MemberFile): number | undefi
 
 const listsKeys = ({ clients, reads }: ClusterConfig): boolean => clients === "listed" || reads === "listed";
 
-function requireFiles(history: History, next: ClusterConfig, goal: Goal, hasRights: boolean): void {
+function requireFiles(history: History, next: ClusterConfig, goal: Goal, options: LeavingOptions): void {
   const { members = [], leaving = [], keepOldRights = false, expel = [] } = goal;
   const [{ replicas }] = history;
   const gone = replicas.filter(({ id, publicKey }) => next.replicas[id]?.publicKey !== publicKey).map(({ id }) => id);
   const stranger = leaving.find((party) => !gone.some((id) => id === replicaOf(history, party)));
   if (stranger !== undefined)
     throw invalidOption("leaving", `this plan neither replaces nor removes the replica of ${visible(stranger.name)}`);
-  const keepsAccess = hasRights || (listsKeys(next) && expel.length === 0);
+  const keepsAccess = options.rightsOf !== undefined || (listsKeys(next) && expel.length === 0);
   if (keepOldRights || !keepsAccess) return;
-  const taken = gone.filter((id) => members.some((member) => "version" in member && member.id === id));
-  const unnamed = taken.find((id) => !leaving.some((party) => replicaOf(history, party) === id));
+  // A replica without a member file is a new machine of the same party.
+  const isTaken = (id: number): boolean => members.some((member) => "version" in member && member.id === id);
+  const vacated = gone.filter((id) => isTaken(id) || (options.hasParties === true && id >= next.replicas.length));
+  const unnamed = vacated.find((id) => !leaving.some((party) => replicaOf(history, party) === id));
   if (unnamed === undefined) return;
-  const problem = `a new party takes over replica ${unnamed}, and the old one would keep its client keys`;
+  const problem = `the party of replica ${unnamed} leaves, but would keep its client keys`;
   throw invalidOption("leaving", `${problem}. Add --leaving FILE, with the old party's member.json. ${KEEP}`);
 }
 
@@ -40,9 +49,10 @@ export async function requireLeaving(
   history: History,
   next: ClusterConfig,
   goal: Goal,
-  rightsOf: RightsOf | undefined,
+  options: LeavingOptions,
 ): Promise<void> {
-  requireFiles(history, next, goal, rightsOf !== undefined);
+  const { rightsOf } = options;
+  requireFiles(history, next, goal, options);
   if (rightsOf === undefined || goal.keepOldRights === true) return;
   for (const party of goal.leaving ?? []) {
     const rights = await rightsOf(party);

@@ -9,7 +9,7 @@ import { historyOf, type Difference } from "../upgrade/differences.ts";
 import { withUpgrade } from "../upgrade/goal.ts";
 import { observedWarnings, statedWarnings } from "../upgrade/warnings.ts";
 import { refuseIdleExpulsion, requireAccessChoice } from "./access-choice.ts";
-import { requireLeaving, type RightsOf } from "./leaving.ts";
+import { requireLeaving, type LeavingOptions } from "./leaving.ts";
 import { refuseOldPrograms } from "./program-check.ts";
 import { GOAL_FIELDS, nextConfig, type Goal } from "./next-config.ts";
 import { openSteps, refuseInvalidSteps } from "./open-steps.ts";
@@ -36,10 +36,8 @@ function stepsAlong(
   }) as [PlanStep, ...PlanStep[]];
 }
 
-interface PlanOptions extends ChangeOptions {
+interface PlanOptions extends ChangeOptions, LeavingOptions {
   readonly lifetimeMs?: number | "never" | undefined;
-  /** Asks the application about each party in `leaving`. The plan is refused while one still has a right there. */
-  readonly rightsOf?: RightsOf | undefined;
 }
 
 interface Planned {
@@ -62,7 +60,7 @@ interface Planned {
  * const { plan } = await planChange(client, { upgrade: true });
  */
 export async function planChange(client: AppClient, goal: Goal, options: PlanOptions = {}): Promise<Planned> {
-  const { signal, report } = taskOf(options, ["lifetimeMs", "rightsOf"]);
+  const { signal, report } = taskOf(options, ["lifetimeMs", "rightsOf", "hasParties"]);
   refuseUnknown(goal, GOAL_FIELDS);
   const { without = [], lifetimeMs = DEFAULT_LIFETIME_MS } = options;
   if (lifetimeMs !== "never" && !(Number.isSafeInteger(lifetimeMs) && lifetimeMs > 0))
@@ -82,7 +80,7 @@ export async function planChange(client: AppClient, goal: Goal, options: PlanOpt
   refuseInvalidSteps(epochs, steps);
   requireAccessChoice(cluster, last, goal);
   refuseIdleExpulsion(last, goal);
-  await requireLeaving(history, last, goal, options.rightsOf);
+  await requireLeaving(history, last, goal, options);
   for (const step of steps) refuseOldPrograms(counted, step);
   if ((whole.app ?? whole.appVersion) !== undefined) {
     const { appVersion = 1 } = last;

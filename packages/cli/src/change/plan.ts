@@ -1,5 +1,6 @@
 /** `cluster plan` writes the steps that lead to the configuration which the options describe. */
 import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
 import type { AppClient } from "@narses/client";
 import { rulesFolderOf, type ReplicaInfo } from "@narses/core";
 import { clientKeysOf, loadMember, type MemberFile } from "@narses/host";
@@ -23,7 +24,7 @@ import {
 import { EVERY_REPLICA } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, usage } from "../failure.ts";
-import type { ClientFlags } from "../options.ts";
+import { clusterPath, type ClientFlags } from "../options.ts";
 import { appOf, type AppFlags, type Product } from "../product.ts";
 import { currentEpochs } from "./current-epochs.ts";
 import { pair, settingsOf } from "../parameter-settings.ts";
@@ -40,14 +41,20 @@ export interface PlanningFlags extends Omit<Goal, "admins" | "app" | "leaving">,
 }
 
 /** Reads the signed file of `member new`, or the plain entry that `cluster member` writes. */
-async function readMember(file: string): Promise<ReplicaInfo | MemberFile> {
+async function readMember(file: string, flag: string): Promise<ReplicaInfo | MemberFile> {
   let json: ReplicaInfo;
   try {
     json = (readJsonFile(file) ?? {}) as ReplicaInfo;
   } catch (error) {
-    throw usage(`--member ${file}: ${(error as Error).message}; \`member new\` writes the file`, "member");
+    throw usage(`--${flag} ${file}: ${(error as Error).message}; \`member new\` writes the file`, flag);
   }
   return Object.hasOwn(json, "version") ? loadMember(file) : json;
+}
+
+async function readLeaving(file: string): Promise<MemberFile> {
+  const member = await readMember(file, "leaving");
+  if ("version" in member) return member;
+  throw usage(`--leaving ${file} names no client keys; pass the file that the party's \`member new\` wrote`, "leaving");
 }
 
 /** Parses `--admins`, which is THRESHOLD:KEY,KEY,… or "replicas". */
@@ -74,8 +81,8 @@ async function goalOf(flags: PlanningFlags): Promise<Goal> {
   const moves = address.map((text) => pair("address", text));
   return {
     ...Object.fromEntries(Object.entries(same).filter(([name]) => GOAL_FIELDS.some((field) => field === name))),
-    members: await Promise.all(member.map(readMember)),
-    leaving: await Promise.all(leaving.map((file) => loadMember(file))),
+    members: await Promise.all(member.map((file) => readMember(file, "member"))),
+    leaving: await Promise.all(leaving.map(readLeaving)),
     addresses: Object.fromEntries(moves.map(([id, list]) => [replicaIn(id), list.split(",")])),
     parameters: settingsOf(set),
     admins: admins === undefined ? undefined : adminsOf(admins),
@@ -112,6 +119,8 @@ export async function plan(
     const { warnings = [], ...made } = await planChange(client, goal, {
       ...adminOptions(context, flags),
       lifetimeMs: flags.expires,
+      // Only the home of a party has both files.
+      hasParties: ["member.json", "admin.key"].every((own) => existsSync(join(dirname(clusterPath(flags)), own))),
       rightsOf: rightsOf && ((party) => asSigner((signing) => rightsOf(clientKeysOf(party), signing))),
     });
     const rivals = waitingPlansIn(await reportsOf(client, signal), cluster).map(({ id }) => id);
