@@ -128,7 +128,13 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
     throw invalidOption("replicas", `the cluster has only ${members.length} replicas; add members to get more`);
   requireReplicas("addresses", Object.keys(goal.addresses ?? {}).map(Number), members);
   const unlisted = goal.expel?.find((key) => !current.clientKeys.includes(key));
-  if (unlisted !== undefined) throw invalidOption("expel", `no admitted client has this key: ${unlisted}`);
+  if (unlisted !== undefined) {
+    const advice = ". This cluster lists no clients; to shut a key out, plan --clients listed, and --admit the others";
+    throw invalidOption(
+      "expel",
+      `no admitted client has this key: ${unlisted}${current.clients === "open" ? advice : ""}`,
+    );
+  }
   const replicas = members.map((one) => ({ ...one, addresses: goal.addresses?.[one.id] ?? one.addresses }));
   const expelled = [...(goal.expel ?? []), ...(goal.leaving ?? []).flatMap(clientKeysOf)];
   const keys = [...current.clientKeys.filter((key) => !expelled.includes(key)), ...(goal.admit ?? [])];

@@ -60,7 +60,7 @@ function outcomeText(approved: Approved, { name }: Product, signers: readonly st
     return `plan ${id}, or one with the same changes, has already been applied, and has begun epoch ${epoch}`;
   const count = `${signed.length} of ${needed} approvers have signed`;
   const state = complete
-    ? "has all its signatures, but you have no client key that may order it. An approver who has one runs"
+    ? "has all its signatures, but you have no client key that may order it. An approver who has one adds it as --client-key FILE to"
     : `is waiting with your signature: ${count}. Those who must still sign run`;
   const commands = signers.map((options) => `  ${name} cluster approve ${id} ${options}`);
   return [...rivalLines(rivals), `the plan ${state}:`, ...commands].join("\n");

@@ -318,17 +318,10 @@ export function checkParameters(p: Parameters): void {
     throw invalid("parameters.linear", "cannot be combined with parameters.fastReads; switch one of them off");
   if (p.stateBits !== undefined) range("parameters.stateBits", p.stateBits, 12, STATE_BITS_MAX);
   if (p.pageSplitBytes !== undefined && p.pageSplitBytes !== 0)
-    range(
-      "parameters.pageSplitBytes",
-      p.pageSplitBytes,
-      64,
-      PAGE_SPLIT_BYTES_MAX,
-      " (or 0, for pages that never split)",
-    );
-  if (p.workMax !== undefined && p.workMax !== 0)
-    range("parameters.workMax", p.workMax, 10_000, 2 ** 40, " (or 0, for no bound)");
+    range("parameters.pageSplitBytes", p.pageSplitBytes, 64, PAGE_SPLIT_BYTES_MAX);
+  if (p.workMax !== undefined && p.workMax !== 0) range("parameters.workMax", p.workMax, 10_000, 2 ** 40);
   if (p.idempotencyMs !== undefined && p.idempotencyMs !== 0)
-    range("parameters.idempotencyMs", p.idempotencyMs, 1_000, 2 ** 40, " (or 0, for no idempotency keys)");
+    range("parameters.idempotencyMs", p.idempotencyMs, 1_000, 2 ** 40);
   if (p.executionVersion !== undefined) range("parameters.executionVersion", p.executionVersion, 1, 2, `; ${IF_NEWER}`);
   if (p.idempotencyKeysMax !== undefined && p.idempotencyKeysMax !== 0) {
     range("parameters.idempotencyKeysMax", p.idempotencyKeysMax, 100, 2 ** 40, " (or 0, for no bound)");

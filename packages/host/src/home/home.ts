@@ -67,7 +67,10 @@ const schema = z.strictObject({
    * `"archive": "KEY"` beside it keeps a block until that archive has it, and `"none"` does not. By default all are kept.
    */
   keepBlocks: z
-    .union([z.strictObject({ days: z.int().min(1), archive }), z.strictObject({ blocks: z.int().min(1), archive })])
+    .union(
+      [z.strictObject({ days: z.int().min(1), archive }), z.strictObject({ blocks: z.int().min(1), archive })],
+      'must be like { "days": 90, "archive": "KEY" } or { "blocks": 1000000, "archive": "none" }',
+    )
     .optional(),
   /** Where health, metrics, status and `why` are served over HTTP; nowhere by default. A port alone means 127.0.0.1. */
   admin: z.string().optional(),
