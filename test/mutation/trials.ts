@@ -61,7 +61,8 @@ export class Trials {
       // The cache knows a module by its file on disk, so it would mix up the plain and the instrumented text.
       fsModuleCache: false,
       testTimeout: TEST_MS_MAX,
-      hookTimeout: TEST_MS_MAX,
+      // A hook may found and grow a whole cluster, which takes over a minute on a busy machine.
+      hookTimeout: TRIAL_MS_MAX,
     };
     const mutate = { name: "mutate", enforce: "pre", load: (path: string) => this.#sources.get(join(path)) } as const;
     const options = { root: ROOT, config: false, watch: false } as const;
