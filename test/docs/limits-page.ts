@@ -183,7 +183,7 @@ export function settingSections(): readonly Section[] {
 export const allLimits = (): readonly Bound[] =>
   PACKAGES.flatMap((name) => sourcesOf(at(`${name}/src`)).flatMap(constants));
 
-const switchRow = ({ name, absent, without = "" }: Switch): readonly string[] => [
+const switchRow = ({ name, absent, without = "nothing" }: Switch): readonly string[] => [
   `\`${name}\``,
   readable(String(absent)),
   without,

@@ -30,7 +30,6 @@ describe("a plan", () => {
   test.each([
     ["executionVersion", 1],
     ["eventsOnce", false],
-    ["pageLog", false],
     ["pageSplitBytes", 0],
     ["idempotencyMs", 0],
     ["workMax", 0],

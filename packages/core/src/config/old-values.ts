@@ -6,12 +6,11 @@ import { NarsesError } from "../errors/errors.ts";
 import type { Parameters } from "./parameters.ts";
 import { isSwitchedOn, SWITCHES, type SwitchName } from "./switches.ts";
 
-/** The other switches are choices. */
+/** The other switches are choices, or have no effect. */
 export const REQUIRED_SWITCHES: readonly SwitchName[] = [
   "eventsOnce",
   "workMax",
   "idempotencyMs",
-  "pageLog",
   "executionVersion",
   "pageSplitBytes",
 ];

@@ -67,11 +67,7 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
     without: "a view change sends every certificate to every replica",
     only: "pbft",
   },
-  pageLog: {
-    absent: false,
-    current: true,
-    without: "a replica of release 0.7 needs many more writes for a large state",
-  },
+  pageLog: { absent: false, current: true },
   executionVersion: {
     absent: 1,
     current: 2,
