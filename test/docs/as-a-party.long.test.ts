@@ -127,6 +127,8 @@ test("four parties found and administer a ledger, replace a party and restore a 
   const planJoin = () => reader.follow("plan elm-joins");
   await reader.follow("plan elm-joins", [" --leaving delta.json", ""]).ends(/Add --leaving FILE/, 2);
   await planJoin().ends(/is an admin.*is a member.*manages "delta"/, 2);
+  await reader.shell("npx x member new fir --host fir.example --as 0 --cluster acme/cluster.json").ends();
+  await reader.shell("npx x cluster plan fir.json --member fir/member.json --leaving acme.json").ends(/issues EUR/, 2);
   await reader.follow("key create acme-manager-2", ["acme-manager-2", "heir"]).ends();
   const seconded = async (step: string, ...edits: readonly Edit[]) => {
     await reader.follow(step, ...edits).ends(PENDING, 4);

@@ -31,7 +31,10 @@ export interface Product {
   ) => Promise<readonly (readonly [name: string, value: string])[]>;
   /** The rules and the parameters that `init` adds to the defaults. `cluster plan --upgrade` adopts rules and switches. */
   readonly newClusters?: { readonly appVersion?: number; readonly parameters?: Partial<ClusterConfig["parameters"]> };
-  /** Returns warnings about a step of a plan, for its planner and its signers. They may have no `client`. */
+  /**
+   * Returns warnings about a step of a plan, for its planner and its signers. They may have no `client`.
+   * @throws when the step would break the application.
+   */
   readonly reviewChange?: (
     current: ClusterConfig,
     next: ClusterConfig,

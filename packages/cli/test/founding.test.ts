@@ -156,6 +156,8 @@ test("a plan that replaces a party expels its keys, unless the planner says that
   await site.expectOutput(plan("plan.json", ""), 2, /party of replica 3 leaves.*--leaving FILE/);
   await site.expectOutput("cluster plan @plan.json --dir @a --replicas 3", 2, /party of replica 3 leaves/);
   await site.expectOutput(plan("plan.json", " --leaving @a/member.json"), 2, /neither replaces nor removes/);
+  writeFileSync(site.path("number.json"), "5");
+  await site.expectOutput(plan("plan.json", " --leaving @number.json"), 2, /names no client keys/);
   const expelling = await site.ok(plan("plan.json", " --leaving @d/member.json"));
   expect(expelling).toHaveProperty("next.clientKeys", await keysOf("a", "b", "c", "e"));
   const keeping = await site.ok(plan("other.json", " --keep-old-rights"));

@@ -53,7 +53,7 @@ async function readMember(file: string, flag: string): Promise<ReplicaInfo | Mem
 
 async function readLeaving(file: string): Promise<MemberFile> {
   const member = await readMember(file, "leaving");
-  if ("version" in member) return member;
+  if (Object.hasOwn(member, "version")) return member as MemberFile;
   throw usage(`--leaving ${file} names no client keys; pass the file that the party's \`member new\` wrote`, "leaving");
 }
 
