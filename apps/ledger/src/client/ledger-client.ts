@@ -1,9 +1,8 @@
 /** A typed API for the ledger's operations and questions, on top of a cluster client. */
 import { NarsesError, type Client, type QueryOptions, type SeqNum, type SubmitOptions, type Submitted } from "narses";
 import type { AccountClosed, AccountCreated, AccountFrozen, OverdraftSet } from "../state-machine/accounts.ts";
-import type { AdminsSet } from "../state-machine/admins.ts";
-import type { ApprovalsSet, Approved } from "../state-machine/approvals.ts";
-import type { ApprovalWithdrawn } from "../state-machine/decisions.ts";
+import type { AdminsSet, ApprovalsSet } from "../state-machine/admins.ts";
+import type { ApprovalWithdrawn, Approved } from "../state-machine/decisions.ts";
 import type { AssetCreated, MemberSet } from "../state-machine/governance.ts";
 import type { GrantsSet } from "../state-machine/grants.ts";
 import type { IssuerSet, OwnerSet } from "../state-machine/keys.ts";

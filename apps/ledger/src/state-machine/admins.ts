@@ -1,6 +1,5 @@
 /** Decides who the admins are and how many of them must approve, under rules 3. */
 import type { AppMembership, AppReader, AppStore, OperationContext } from "narses/client";
-import type { ApprovalsSet } from "./approvals.ts";
 import { behavioursOf } from "./behaviours.ts";
 import { requireAdmin, requireAdminRole, type Caller } from "./caller.ts";
 import { takesPlace } from "./governance.ts";
@@ -17,9 +16,17 @@ import {
   putApprovals,
   putCounters,
   putMember,
+  type Lowered,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
 import { setRules } from "./rules.ts";
+
+export interface ApprovalsSet {
+  readonly replayed: boolean;
+  readonly needed: number;
+  /** The lower number that a single admin requested, and when it takes effect unless another admin objects. */
+  readonly lowered?: Lowered;
+}
 
 export interface AdminsSet {
   readonly admins: readonly string[];

@@ -7,7 +7,6 @@
  */
 import { toHex, type AppMembership, type AppReader, type OperationContext } from "narses/client";
 import { checkAdmins, surplusAdmins } from "./admins.ts";
-import type { Approved } from "./approvals.ts";
 import { behavioursOf } from "./behaviours.ts";
 import { callerOf, requireAdminRole, type Caller } from "./caller.ts";
 import { checkGrants, requireCurrentPlan } from "./grants.ts";
@@ -16,6 +15,16 @@ import { isSettled, matterOf, supersedes, textOf } from "./matters.ts";
 import type { AdminOperation, Approve, WithdrawApproval } from "./operations.ts";
 import { approvalsOf, decidedIn, hasAdminRole, putApprovals, putDecided, type PendingApproval } from "./records.ts";
 import { refuse, within } from "./refuse.ts";
+
+export interface Approved {
+  /** The number of admins who have approved so far. `needed` is the number required. */
+  readonly approvals: number;
+  readonly needed: number;
+  /** The time at which the approval lapses, in Unix milliseconds. Present only while approvals are missing. */
+  readonly expires?: number;
+  /** The result of the operation, once enough admins have approved it. */
+  readonly result?: unknown;
+}
 
 export interface ApprovalWithdrawn {
   /** False if the caller had no such approval, for example because the operation has been applied. */

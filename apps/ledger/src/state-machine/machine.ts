@@ -23,21 +23,14 @@ import {
   type OverdraftSet,
 } from "./accounts.ts";
 import { payerOf } from "./admission.ts";
-import { beginThirdRules, setAdmins, setNeeded, type AdminsSet } from "./admins.ts";
-import {
-  approvalsDue,
-  approve,
-  setApprovals,
-  type ApprovalsDue,
-  type ApprovalsSet,
-  type Approved,
-} from "./approvals.ts";
+import { beginThirdRules, setAdmins, setNeeded, type AdminsSet, type ApprovalsSet } from "./admins.ts";
 import { callerOf, requireAdminRole, type Caller } from "./caller.ts";
-import { decide, withdrawApproval, type ApprovalWithdrawn } from "./decisions.ts";
+import { decide, withdrawApproval, type ApprovalWithdrawn, type Approved } from "./decisions.ts";
 import { payloadDigest, type PayloadDigest } from "./digest.ts";
 import { applyGenesis } from "./genesis.ts";
 import { createAsset, setMember, type AssetCreated, type MemberSet } from "./governance.ts";
 import { setGrants, storeGrants, type GrantsSet } from "./grants.ts";
+import { approvalsDue, approve, setApprovals } from "./history/approvals.ts";
 import { issuerDue, setIssuer, setOwner, type IssuerDue, type IssuerSet, type OwnerSet } from "./keys.ts";
 import { applyLegs, type LegsPosted } from "./legs.ts";
 import { changeKeys, type KeysChanged } from "./managers.ts";
@@ -88,7 +81,7 @@ export type LedgerResult =
   | RulesSet;
 
 /** The operations that only timers apply. Clients cannot submit them. */
-type DueOperation = ApprovalsDue | IssuerDue | ReservationDue;
+type DueOperation = { readonly type: "approvals.due" } | IssuerDue | ReservationDue;
 
 /** A `StateMachine` in which the optional methods are required. */
 export interface Ledger {

@@ -5,32 +5,17 @@
  * lower k after a notice period, unless another admin objects by setting k to its current value.
  */
 import type { AppStore, OperationContext } from "narses/client";
-import { requireAdmin, requireAdminRole, type Caller } from "./caller.ts";
-import { APPROVAL_MS, APPROVALS_OPEN_MAX, APPROVALS_NOTICE_MS } from "./limits.ts";
-import { textOf } from "./matters.ts";
-import type { Approve, SetApprovals } from "./operations.ts";
-import { approvalsOf, countersOf, hasAdminRole, putApprovals, type Lowered, type PendingApproval } from "./records.ts";
-import { refuse } from "./refuse.ts";
-
-export interface Approved {
-  /** The number of admins who have approved so far. `needed` is the number required. */
-  readonly approvals: number;
-  readonly needed: number;
-  /** The time at which the approval lapses, in Unix milliseconds. Present only while approvals are missing. */
-  readonly expires?: number;
-  /** The result of the operation, once enough admins have approved it. */
-  readonly result?: unknown;
-}
-
-export interface ApprovalsSet {
-  readonly replayed: boolean;
-  readonly needed: number;
-  /** The lower number that a single admin requested, and when it takes effect unless another admin objects. */
-  readonly lowered?: Lowered;
-}
+import type { ApprovalsSet } from "../admins.ts";
+import { requireAdmin, requireAdminRole, type Caller } from "../caller.ts";
+import type { Approved } from "../decisions.ts";
+import { APPROVAL_MS, APPROVALS_OPEN_MAX, APPROVALS_NOTICE_MS } from "../limits.ts";
+import { textOf } from "../matters.ts";
+import type { Approve, SetApprovals } from "../operations.ts";
+import { approvalsOf, countersOf, hasAdminRole, putApprovals, type PendingApproval } from "../records.ts";
+import { refuse } from "../refuse.ts";
 
 /** The operation that a timer applies when the notice period ends. */
-export interface ApprovalsDue {
+interface ApprovalsDue {
   readonly type: "approvals.due";
 }
 
