@@ -15,3 +15,22 @@ test.each([
     expect.objectContaining({ status, headers: { "www-authenticate": challenge } }),
   );
 });
+
+test("behind a proxy, neither a stranger nor another token can use up the rate of a token", () => {
+  const options = {
+    tokens: { roleOf: (token: string) => (token.startsWith("known") ? "reader" : undefined) },
+    behindProxy: true,
+    rate: { perSecond: 0.001, burst: 1 },
+  };
+  const guard = createGuard(options as Parameters<typeof createGuard>[0]);
+  const statusOf = (token: string) => {
+    const raw = new Request("http://127.0.0.1/status", { headers: { authorization: `Bearer ${token}` } });
+    try {
+      guard.allow({ req: { raw }, env: { incoming: { socket: { remoteAddress: "127.0.0.1" } } } }, "reader", 1);
+      return 200;
+    } catch (error) {
+      return (error as { status: number }).status;
+    }
+  };
+  expect(["x", "y", "known-1", "known-1", "known-2"].map(statusOf)).toEqual([401, 429, 200, 429, 200]);
+});

@@ -1,9 +1,12 @@
 /** Tests the formats of token files, tickets, and the pool of the tokens' signers. */
+import { rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { namedTestKey } from "@narses/crypto";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { temporaryDirectory } from "../../../test/support/directories.ts";
 import { createSignerPool, GATEWAY_SIGNERS_MAX } from "../src/http/signer-pool.ts";
 import { hashOf, ticketOf } from "../src/listen/tickets.ts";
-import { parseSingleToken, parseTokens } from "../src/listen/tokens.ts";
+import { parseSingleToken, parseTokens, readTokens } from "../src/listen/tokens.ts";
 
 const TOKEN = "0123456789abcdefghijklmn";
 const refuse = (problem: string) => new RangeError(problem);
@@ -60,4 +63,25 @@ test("a full pool of signers closes only an idle one, and forgets one that did n
   await Promise.all(busy);
   await pool.query(1, { token: "late" });
   expect(closed).toBe(1);
+});
+
+test("a token ends with its tickets once its line is removed or changed, and all end while the file is gone", () => {
+  vi.useFakeTimers({ toFake: ["performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const path = join(temporaryDirectory(), "tokens");
+  const [removed, lowered, kept] = ["1", "2", "3"].map((last) => TOKEN + last) as [string, string, string];
+  writeFileSync(path, `reader ${removed}\nwriter ${lowered}\nwriter ${kept}\n`, { mode: 0o600 });
+  const tokens = readTokens(path);
+  const ticket = ticketOf(hashOf(removed), Date.now() + 3_600_000);
+  const admitted = () => [
+    ...[removed, lowered, kept].map((token) => tokens.roleOf(token)),
+    tokens.admitsTicket?.(ticket),
+  ];
+  expect(admitted()).toEqual(["reader", "writer", "writer", true]);
+  writeFileSync(path, `# reader ${removed}\nreader ${lowered}\nwriter ${kept}\na typo\n`);
+  vi.advanceTimersByTime(2_000);
+  expect(admitted()).toEqual([undefined, undefined, "writer", false]);
+  rmSync(path);
+  vi.advanceTimersByTime(2_000);
+  expect(tokens.roleOf(kept)).toBeUndefined();
 });

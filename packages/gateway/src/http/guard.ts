@@ -100,27 +100,32 @@ const addressOf = (env: unknown): string => (env as HttpBindings).incoming.socke
 
 export function createGuard({ tokens, ownTokens, rate, behindProxy }: MirrorGatewayOptions): Guard {
   const limit = rate === undefined ? undefined : createRateLimit(rate, () => performance.now());
-  const checkRate = (env: unknown, cost: number): void => {
-    const seconds = Math.ceil((limit?.take(addressOf(env), cost) ?? 0) / 1_000);
+  // A made-up token must not count as a caller of its own, and a signed request may have one.
+  const nameOfCaller = (request: Request): string => {
+    const given = tokenOf(request) ?? "";
+    return tokens?.roleOf(given) === undefined ? "" : nameOfToken(given);
+  };
+  // All callers have the proxy's address, and a header could be forged. So each token has a rate of its own there.
+  const payerOf = ({ req, env }: Asked): string =>
+    behindProxy === true ? `${addressOf(env)} ${nameOfCaller(req.raw)}` : addressOf(env);
+  const checkRate = (asked: Asked, cost: number): void => {
+    const seconds = Math.ceil((limit?.take(payerOf(asked), cost) ?? 0) / 1_000);
     if (seconds === 0) return;
     const message = `more than ${rate?.perSecond} requests a second came from this address; try again in ${seconds} s`;
     throw new HttpError(429, "RATE_LIMITED", message).withHeader("retry-after", String(seconds));
   };
   return {
-    admit: ({ env }, cost) => checkRate(env, cost),
+    admit: checkRate,
     callerOf({ req, env }) {
       // A ticket is checked in place of the token, and its second part stands for the token that it came from.
-      // A made-up token must not count as a caller of its own, and a signed request may have one.
-      const given = tokenOf(req.raw) ?? "";
-      const name = tokens?.roleOf(given) === undefined ? "" : nameOfToken(given);
-      const token = tokens && (ticketIn(req.raw)?.split(".")[1] ?? name);
+      const token = tokens && (ticketIn(req.raw)?.split(".")[1] ?? nameOfCaller(req.raw));
       // A proxy appends the address that it sees. Anything before that is the caller's own claim.
       const forwarded = behindProxy === true ? req.raw.headers.get("x-forwarded-for")?.split(",").at(-1) : undefined;
       return [token ?? "", networkOf(forwarded?.trim() ?? addressOf(env))];
     },
-    allow({ req, env }, needed, cost) {
-      checkRate(env, cost);
-      if (tokens !== undefined) checkToken(req.raw, tokens, needed);
+    allow(asked, needed, cost) {
+      checkRate(asked, cost);
+      if (tokens !== undefined) checkToken(asked.req.raw, tokens, needed);
     },
     isStranger({ req }) {
       if (tokens !== undefined) return false;
@@ -136,6 +141,6 @@ export function createGuard({ tokens, ownTokens, rate, behindProxy }: MirrorGate
       const message = "the ticket is invalid or has expired; get a new one from POST /events/ticket";
       throw new HttpError(401, "TOKEN_NEEDED", message, "ticket").withHeader("www-authenticate", CHALLENGES.invalid);
     },
-    charge: ({ env }, cost) => limit?.charge(addressOf(env), cost),
+    charge: (asked, cost) => limit?.charge(payerOf(asked), cost),
   };
 }

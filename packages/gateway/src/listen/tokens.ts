@@ -6,6 +6,7 @@ import { timingSafeEqual } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { CommandError, EXIT } from "@narses/core";
+import { CREDENTIALS_POLL_MS } from "./certificates.ts";
 import { createTicketCheck, hashOf, isTicketOf } from "./tickets.ts";
 
 /** The rank of each role. A role has the rights of all lower ranks. */
@@ -57,7 +58,8 @@ type Refuse = (problem: string) => Error;
 export const mayAct = (role: TokenRole, needed: TokenRole): boolean => RANKS[role] >= RANKS[needed];
 
 /**
- * Reads lines of the form "ROLE TOKEN". A # starts a comment.
+ * Reads lines of the form "ROLE TOKEN". A # starts a comment. A token that is later removed from the file ends within
+ * two seconds.
  * @throws CommandError TOKENS_INVALID, which names the line but never the token.
  * @example
  * const tokens = readTokens("gateway.tokens");
@@ -73,7 +75,29 @@ export function readTokenFile(path: string, { withKeys }: { readonly withKeys: b
   const text = readFileSync(path, "utf8");
   if (process.platform !== "win32" && (statSync(path).mode & 0o007) !== 0)
     throw refuse("every user of this machine can read the file; restrict it with chmod 600");
-  return parseTokens(text, refuse, withKeys ? dirname(path) : undefined);
+  // A pipe can be read only once.
+  const isListed = statSync(path).isFile() ? listedIn(path) : undefined;
+  return parseTokens(text, refuse, withKeys ? dirname(path) : undefined, isListed);
+}
+
+const wordsOf = (line: string): readonly string[] => line.replace(/#.*/, "").trim().split(/\s+/);
+
+/** Returns whether the file still has a token with its role. It has none while it cannot be read. */
+function listedIn(path: string): (line: TokenLine) => boolean {
+  let listed: ReadonlySet<string> = new Set();
+  let readMs = -Infinity;
+  return ({ role, hash }) => {
+    if (performance.now() - readMs >= CREDENTIALS_POLL_MS) {
+      readMs = performance.now();
+      try {
+        const lines = readFileSync(path, "utf8").split(/\r?\n/).map(wordsOf);
+        listed = new Set(lines.map(([name, token = ""]) => `${name} ${hashOf(token).toHex()}`));
+      } catch {
+        listed = new Set();
+      }
+    }
+    return listed.has(`${role} ${hash.toHex()}`);
+  };
 }
 
 /** Returns the token in the value of an Authorization header. */
@@ -115,10 +139,15 @@ function parseLine(all: readonly string[], line: number, refuse: Refuse, keysIn:
   return { line, role, hash: hashOf(token), keyFile, user };
 }
 
-export function parseTokens(text: string, refuse: Refuse, keysIn?: string): KeyedTokens {
+export function parseTokens(
+  text: string,
+  refuse: Refuse,
+  keysIn?: string,
+  isListed: (line: TokenLine) => boolean = () => true,
+): KeyedTokens {
   const known: TokenLine[] = [];
   for (const [i, line] of text.split(/\r?\n/).entries()) {
-    const words = line.replace(/#.*/, "").trim().split(/\s+/);
+    const words = wordsOf(line);
     if (words[0] === "") continue;
     const own = parseLine(words, i + 1, refuse, keysIn);
     const earlier = known.find(({ hash }) => hash.equals(own.hash));
@@ -132,9 +161,14 @@ export function parseTokens(text: string, refuse: Refuse, keysIn?: string): Keye
     const hash = hashOf(token);
     return known.find((each) => timingSafeEqual(each.hash, hash));
   };
+  const isValidTicket = createTicketCheck(known.map(({ hash }) => hash));
   return {
-    roleOf: (token) => find(token)?.role,
-    admitsTicket: createTicketCheck(known.map(({ hash }) => hash)),
+    roleOf(token) {
+      const line = find(token);
+      return line !== undefined && isListed(line) ? line.role : undefined;
+    },
+    admitsTicket: (ticket) =>
+      isValidTicket(ticket) && known.some((line) => isTicketOf(line.hash, ticket) && isListed(line)),
     keyFiles: new Set(known.flatMap(({ keyFile }) => keyFile ?? [])),
     keyFileOf: (token) => (find(token) ?? known.find(({ hash }) => isTicketOf(hash, token)))?.keyFile,
     userOf: (token) => find(token)?.user,
