@@ -1,7 +1,8 @@
 /** A cluster of the built-in log in this process, and gateways in front of it. */
 import { logApp, type StateMachine } from "@narses/core";
-import { createCluster, startReplica, type CreateClusterOptions } from "@narses/host";
+import { startReplica, type CreateClusterOptions } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
+import { createOldCluster } from "../../../test/support/old-cluster.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { homesIn } from "../src/locations.ts";
 import { Site } from "./site.ts";
@@ -38,7 +39,7 @@ export class LogSite extends Site {
 
   override async createCluster(options: CreateClusterOptions = {}, settings: object = {}): Promise<void> {
     const parameters = { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2, requestTimeoutTicks: 6_000 };
-    const { homes } = await createCluster(this.path("log"), {
+    const { homes } = await createOldCluster(this.path("log"), {
       port: await this.port(),
       ...options,
       parameters: { ...parameters, ...options.parameters },

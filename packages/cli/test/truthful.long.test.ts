@@ -48,7 +48,7 @@ test("sign refuses a plan with a malformed or shared address", async () => {
 test("plan refuses to expel a key from a cluster that stays open unasked", async () => {
   const plan = `cluster plan @expel.plan --dir @old --expel ${guest}`;
   await site.expectOutput(plan, 2, /an expelled key could still submit/);
-  await site.ok(`${plan} --clients listed`);
+  await site.ok(`${plan} --clients listed --admit ${String((await site.ok("key new @own.key"))["publicKey"])}`);
 });
 
 test("sign finds the key where replica.json names it", async () => {

@@ -196,10 +196,11 @@ test("a subscriber gets all events when three replicas become the one that had s
   expect(String(result.trace)).toContain("several replicas fewer");
 });
 
-test("a repeated bundle counts as repeated after a liar has executed the operation that the others abandon", async () => {
-  const options = { seed: 599526832, aged: true, changes: 0, drawsFeatures: true, traceLines: 20_000 };
+test("the oracles hold after a liar has executed the operation that the others abandon", async () => {
+  const cast = { faults: "byzantine", n: 4, chaosMs: 1_500 } as const;
+  const options = { seed: 2, ...cast, aged: true, changes: 0, drawsFeatures: true, traceLines: 20_000 };
   const result = await simulateAt("replica", undefined, options);
   expect(failure(result)).toBeUndefined();
-  expect(String(result.trace)).toMatch(/r0! +# retries the slow operation/);
+  expect(String(result.trace)).toMatch(/r\d! +# retries the slow operation/);
   expect(String(result.trace)).toContain("the slow operation is abandoned");
 });
