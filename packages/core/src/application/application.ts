@@ -312,11 +312,12 @@ export interface Application<
    * read, and a party's keys share its time and its sessions. The name has at most 64 characters.
    *
    * It runs before each bundle, so it must be deterministic like `apply`. It has 500 units of work, and replaces `mayRead`.
+   * The `membership` lets it admit the keys that approve a reconfiguration.
    *
    * @example
    * partyOf: (publicKey, { store }) => keys.get(store, toHex(publicKey))?.party
    */
-  partyOf?(publicKey: Uint8Array, context: QueryContext): string | undefined;
+  partyOf?(publicKey: Uint8Array, context: QueryContext & Pick<OperationContext, "membership">): string | undefined;
   /**
    * Lists what operators should know about the state, most important first. `status` shows up to 200 notices, and so
    * do the commands with which a party founds or joins the cluster. Notices are no part of any block, so they may

@@ -26,7 +26,7 @@ export interface Definition<Op, Result, Question, Answer, OpInput = Op> {
   /** See {@link Application.mayRead}. */
   mayRead?(publicKey: Uint8Array, context: QueryContext): boolean;
   /** See {@link Application.partyOf}. */
-  partyOf?(publicKey: Uint8Array, context: QueryContext): string | undefined;
+  readonly partyOf?: NonNullable<Application["partyOf"]>;
   /** See {@link Application.notices}. */
   readonly notices?: NonNullable<Application["notices"]>;
   /** See {@link Application.sharesValues}. */

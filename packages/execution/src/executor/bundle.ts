@@ -2,6 +2,7 @@
 import type { Behaviours, Bundle, ClientId, Digest, Operation, SeqNum } from "@narses/core";
 import { asRepeated } from "@narses/wire";
 import type { CurrentEpoch } from "../reconfiguration/change.ts";
+import { membershipOf } from "../reconfiguration/membership.ts";
 import type { DecodedSessions } from "../sessions/decoded-sessions.ts";
 import { DecodedValues } from "../state/decoded-values.ts";
 import { KEPT_RESULT_BYTES_MAX } from "../limits.ts";
@@ -257,10 +258,15 @@ interface BundleResults {
  * Notes the party of the bundle's key in its session, and returns the result of all its new operations if it has none.
  * `partyOf` is supervised as a part of the first new operation. Abandoning that one therefore abandons the others too.
  */
-function refusalByParty({ app, logger, parameters }: Tools, run: BundleRun, index: number): Uint8Array | undefined {
+function refusalByParty(
+  { app, logger, parameters, epoch }: Tools,
+  run: BundleRun,
+  index: number,
+): Uint8Array | undefined {
   const { bundle, seq, time, version, interceptor, batchDigest: batch, leafIndex } = run.orderedBundle;
   const { client, publicKey, ridFirst } = bundle;
-  const context = { app, state: run.writes, ordered: parameters.orderedKeys === true, version, place: { time, seq } };
+  const place = { time, seq, membership: epoch && membershipOf(epoch.cluster, epoch.clusterId) };
+  const context = { app, state: run.writes, ordered: parameters.orderedKeys === true, version, place };
   const ask = (): Uint8Array => {
     const { party, refusal = ADMITTED, failure } = partyIn(context, publicKey);
     if (failure !== undefined)

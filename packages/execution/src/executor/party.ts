@@ -6,6 +6,7 @@ import {
   atOnce,
   describeError,
   type Application,
+  type AppMembership,
   type Bundle,
   type QueryContext,
   type SeqNum,
@@ -23,7 +24,7 @@ export interface PartyContext {
   readonly ordered: boolean;
   readonly version: number;
   /** Each property is read only if the application asks for it. */
-  readonly place: { readonly time: number; readonly seq: SeqNum };
+  readonly place: { readonly time: number; readonly seq: SeqNum; readonly membership?: AppMembership | undefined };
 }
 
 export type PartyVerdict =
@@ -63,7 +64,7 @@ export function partyIn({ app, state, ordered, version, place }: PartyContext, p
   meter.begin(PARTY_WORK_MAX);
   const store = leaseReader(state, ordered, meter);
   // The guard finds the meter through `charge`.
-  const context: QueryContext & Pick<Meter, "charge"> = {
+  const context: QueryContext & Pick<Meter, "charge"> & Pick<typeof place, "membership"> = {
     store,
     version,
     charge: meter.charge,
@@ -72,6 +73,9 @@ export function partyIn({ app, state, ordered, version, place }: PartyContext, p
     },
     get seq() {
       return place.seq;
+    },
+    get membership() {
+      return place.membership;
     },
   };
   let verdict: PartyVerdict;

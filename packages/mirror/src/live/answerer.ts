@@ -11,7 +11,7 @@ import {
 } from "@narses/core";
 import { explainDenial, type Asker, type Epochs, type Timers } from "@narses/client";
 import { hasher } from "@narses/crypto";
-import { appVersionIn, meterFor, partyIn, RESULT_BYTES_MAX, runQuery } from "@narses/execution";
+import { appVersionIn, membershipOf, meterFor, partyIn, RESULT_BYTES_MAX, runQuery } from "@narses/execution";
 import { silentLogger } from "@narses/runtime";
 import { clientIdOf, decodeResult, encodePayload, encodeResult } from "@narses/wire";
 import type { LocalChain } from "../follow/local-chain.ts";
@@ -189,6 +189,10 @@ export class Answerer {
       get seq() {
         reads?.keys.add(EVERY_BLOCK);
         return place.seq;
+      },
+      get membership() {
+        reads?.keys.add(EVERY_BLOCK);
+        return membershipOf(epochs.current.cluster, epochs.clusterId);
       },
     };
     const caller = (): Caller => ({

@@ -5,13 +5,13 @@
  * application, which would need the costly time limit.
  */
 import { bytesEqual, fromHex, rulesAt, type StateReader } from "@narses/core";
-import { appVersionIn, partyIn, type Executor, type PartyVerdict } from "@narses/execution";
+import { appVersionIn, membershipOf, partyIn, type Executor, type PartyVerdict } from "@narses/execution";
 import { PARTY_KEYS_MAX, PARTY_MS_MAX, PARTY_PAUSE_MS } from "../limits.ts";
 import type { ReplicaParts } from "../parts.ts";
 import type { Supervisor } from "../supervision/supervisor.ts";
 import { createLogLimiter, type LogLimiter } from "../telemetry/log.ts";
 
-export type PartyParts = Pick<ReplicaParts, "cluster" | "epochs" | "app" | "state" | "clock" | "logger">;
+export type PartyParts = Pick<ReplicaParts, "cluster" | "clusterId" | "epochs" | "app" | "state" | "clock" | "logger">;
 
 export interface PartySources {
   readonly executor: Pick<Executor, "head">;
@@ -27,7 +27,7 @@ export interface Standing {
 
 interface Answer extends Standing {
   readonly reads: ReadonlyMap<string, Uint8Array | undefined>;
-  /** True if `partyOf` has read the time or the slot, so that the answer holds for one block only. */
+  /** True if `partyOf` has read the time, the slot or the membership, so that the answer holds for one block only. */
   readonly isBrief: boolean;
   /** The last block after which the answer is known to hold. A bundle causes several lookups, and most need no read. */
   heldAfter: string | undefined;
@@ -84,7 +84,7 @@ export class Parties {
 
   /** Returns undefined if `partyOf` cannot answer now, for example because it has not ended for another key. */
   #ask(key: string): Answer | undefined {
-    const { cluster, epochs, app, state, clock } = this.#parts;
+    const { cluster, clusterId, epochs, app, state, clock } = this.#parts;
     const { executor, supervisor } = this.#sources;
     if (clock.monotonicMs() < this.#pausedUntilMs) return undefined;
     const reads = new Map<string, Uint8Array | undefined>();
@@ -108,6 +108,10 @@ export class Parties {
       get seq() {
         isBrief = true;
         return header.seq;
+      },
+      get membership() {
+        isBrief = true;
+        return membershipOf(epochs?.current.cluster ?? cluster, clusterId);
       },
     };
     const version = appVersionIn(noting);
