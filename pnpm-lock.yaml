@@ -279,6 +279,9 @@ importers:
       narses:
         specifier: workspace:*
         version: link:../..
+      papaparse:
+        specifier: 5.7.2
+        version: 5.7.2
       saxes:
         specifier: 6.0.0
         version: 6.0.0
@@ -292,6 +295,9 @@ importers:
       '@preact/signals':
         specifier: 2.12.0
         version: 2.12.0(preact@11.3.0)
+      '@types/papaparse':
+        specifier: 5.5.3
+        version: 5.5.3
       classic-level:
         specifier: 3.0.0
         version: 3.0.0
@@ -4121,6 +4127,9 @@ packages:
   '@types/oidc-provider@9.16.1':
     resolution: {integrity: sha512-MgtYh2L3vlMUxgYSGSYBEz5P9/zJtJg2JTdC4gD+hNhzXtgDGgqT2BjJTQD2pj1Lexwss+ItBNu8+HKOEDffgQ==}
 
+  '@types/papaparse@5.5.3':
+    resolution: {integrity: sha512-sIPjMQNgLRk4ZaZHRDv89N9h3017DEVqSLqwjbkvh5Jdv+hgotdaT2U/wRSDbNCqWKOFm8pPWYPBJe3UaxV2mQ==}
+
   '@types/pg@8.23.1':
     resolution: {integrity: sha512-fKVHpikPdg4GKks3JuLEhvwSyvwzF23hnabPy6DD8ljVbC7+6J5dQzdv4arV6jqq57djnMgs1HKBxX4P8aBI3A==}
 
@@ -5412,6 +5421,9 @@ packages:
 
   package-manager-detector@1.11.0:
     resolution: {integrity: sha512-HiGyGKQTLCkHDhTaAMMoxs72r4UeUPJrglRSTrj8QBCFcIQFJVU2jaEt2dMnZbiDFtg/ADjTjQRoXlX2uCrLEg==}
+
+  papaparse@5.7.2:
+    resolution: {integrity: sha512-yRPSoKeuvndaxIyK7YYBQ0ZA9OvF7DkDIH4PYB5Ro7lUi3nB8hQhqELHlJ1DwyrTa25jORyhyiG0OsN1RbBdhA==}
 
   parse-standard-args@0.7.0:
     resolution: {integrity: sha512-I5UrmrRg3xjvHrQDGlDM8iwV8+azmQYOK4+Bx5Kw8TRLHb1KBR8hTRWdhb2yk3qk3uHTVebQKvulvN+GN8U3qA==}
@@ -8968,6 +8980,10 @@ snapshots:
       '@types/koa': 3.0.6
       '@types/node': 26.6.13
 
+  '@types/papaparse@5.5.3':
+    dependencies:
+      '@types/node': 26.6.13
+
   '@types/pg@8.23.1':
     dependencies:
       '@types/node': 26.6.13
@@ -10386,6 +10402,8 @@ snapshots:
   p-timeout@8.1.0: {}
 
   package-manager-detector@1.11.0: {}
+
+  papaparse@5.7.2: {}
 
   parse-standard-args@0.7.0:
     dependencies:

@@ -5,7 +5,8 @@ import { describe, expect, it } from "vitest";
 import type { Mapping } from "../src/csv/mapping.ts";
 import type { PaymentFile } from "../src/csv/payment-table.ts";
 import { readPaymentFile } from "../src/files/payment-file.ts";
-import { csvCell, parseCsv } from "../src/csv/parse.ts";
+import { csvCell } from "../src/csv/parse.ts";
+import { rowsOf } from "./csv-rows.ts";
 import { formatProblem } from "../src/csv/problem.ts";
 
 const HEADER = "payment_id,time,debtor_bank,debtor_account,creditor_bank,creditor_account,amount,currency,reference";
@@ -26,7 +27,7 @@ const read = (content: string | Uint8Array, encoding?: string): PaymentFile =>
 const problemsOf = (content: string | Uint8Array): readonly string[] =>
   read(content).problems.map((problem) => formatProblem("f.csv", problem));
 const semicolons = (text: string): string => text.replaceAll(",", ";").replaceAll("12.50", "12,50");
-const utf16 = (text: string, mark: boolean): Uint8Array => Buffer.from(`${mark ? "\uFEFF" : ""}${text}`, "utf16le");
+const utf16 = (text: string): Uint8Array => Buffer.from(`\uFEFF${text}`, "utf16le");
 const latin1 = (text: string): Uint8Array => Buffer.from(text, "latin1");
 
 const expected = {
@@ -44,6 +45,7 @@ describe("a re-saved payment file", () => {
     ["with a byte order mark and CRLF", `\uFEFF${PLAIN.replaceAll("\n", "\r\n")}`],
     ["with the line ends of old Macs", PLAIN.replaceAll("\n", "\r")],
     ["with semicolons and a decimal comma", semicolons(PLAIN)],
+    ["with two carriage returns before each line feed", PLAIN.replaceAll("\n", "\r\r\n")],
     ["with tabs", PLAIN.replaceAll(",", "\t")],
     ["with a sep= line", `sep=;\n${semicolons(PLAIN)}`],
     ["with a header in capitals", PLAIN.replace(HEADER, HEADER.toUpperCase())],
@@ -52,9 +54,7 @@ describe("a re-saved payment file", () => {
     ["with empty columns and rows at the end", `${HEADER},,\n${LINE},,\n,,,,,,,,,,\n\n`],
     ["with a time of 9:00", PLAIN.replace("09:00", "9:00")],
     ["with a time of 9:00:00 AM", PLAIN.replace("09:00", "9:00:00 AM")],
-    ["as UTF-16", utf16(PLAIN, true)],
-    ["as UTF-16 without a byte order mark", utf16(PLAIN, false)],
-    ["as ISO-8859-1", latin1(PLAIN)],
+    ["as UTF-16", utf16(PLAIN)],
     ["with spaces around cells", PLAIN.replaceAll(",", " , ")],
     ["with the currency behind the amount", PLAIN.replace("12.50", "12.50 €")],
     ["with the currency in small letters", PLAIN.replace("EUR", "eur")],
@@ -70,8 +70,8 @@ describe("a re-saved payment file", () => {
     expect(file.payments).toEqual([{ ...expected, line: file.payments[0]?.line }]);
   });
 
-  it("reports the inferred encoding, decimal mark and header line", () => {
-    expect(read(latin1(`Payments\n${semicolons(PLAIN)}`)).remarks).toEqual([
+  it("reports the encoding, decimal mark and header line", () => {
+    expect(read(latin1(`Payments\n${semicolons(PLAIN)}`), "latin1").remarks).toEqual([
       "its text was read as windows-1252",
       "its amounts use a decimal comma",
       "its table begins on line 2",
@@ -117,13 +117,14 @@ describe.each<[string, Rows, Mapping | undefined]>([
     const { payments, problems } = readPaymentFile(typeof content === "string" ? Buffer.from(content) : content, {
       ...options,
       mapping,
+      encoding: typeof content === "string" ? undefined : "windows-1252",
     });
     return [...payments.map((payment) => ({ ...payment, line: undefined })), ...problems];
   };
   const plain = join(rows, ",");
   it.each<[string, string | Uint8Array]>([
     ["by Excel as CSV UTF-8", `\uFEFF${plain.replaceAll("\n", "\r\n")}`],
-    ["by Excel as Unicode text", utf16(join(rows, "\t"), true)],
+    ["by Excel as Unicode text", utf16(join(rows, "\t"))],
     ["by Excel in German", latin1(join(decimalCommas(rows), ";"))],
     ["with points between thousands", join(decimalCommas(rows), ";").replace("1032,70", "1.032,70")],
     [
@@ -207,14 +208,19 @@ describe("an invalid file", () => {
       "2: column 9 (reference): has the control character \\u{1b}; remove it",
     ],
     [
-      "letters that were read in a wrong encoding",
-      latin1(PLAIN.replace("für", "f\u00c3\u0083\u00c2\u00bcr")),
-      '2: its text was decoded with the wrong encoding: "Ã¼" stands for "ü"',
+      "a carriage return behind the header",
+      PLAIN.replace("\n", "\r"),
+      "1: column 9: is followed by a carriage return that is not part of a line break",
+    ],
+    [
+      "a space before an opening quote",
+      PLAIN.replace("Miete für Mai", ' "Miete"'),
+      "2: column 9: has a quote in the middle",
     ],
     [
       "one letter in another encoding",
       Buffer.concat([Buffer.from(PLAIN), latin1("P2,09:00,NORD,1,SUED,2,1.00,EUR,Gebühr\n")]),
-      '3: the file is UTF-8, but the character after ",SUED,2,1.00,EUR,Geb" is not valid UTF-8',
+      '3: the file is not UTF-8 text after ",SUED,2,1.00,EUR,Geb"; name its encoding with --encoding',
     ],
     [
       "a workbook in it",
@@ -225,41 +231,6 @@ describe("an invalid file", () => {
     const [first, ...more] = problemsOf(content);
     expect(first).toContain(`f.csv:${problem}`);
     expect(more).toEqual([]);
-  });
-});
-
-describe("text encodings", () => {
-  it("an ambiguous encoding is not guessed, and the message shows the possible readings", () => {
-    const [problem] = problemsOf(latin1(`${PLAIN}P2,09:00,NORD,1,SUED,2,1.00,EUR,Café à la carte\n`));
-    expect(problem).toContain(
-      'f.csv:3: the file is not UTF-8, and its letters depend on the encoding: "00,EUR,Café à la car" in windows-1252, "00,EUR,Café ŕ la car" in windows-1250',
-    );
-    expect(problem).toContain("--encoding");
-  });
-  it("the encoding that the user names is used", () => {
-    expect(read(latin1(PLAIN.replace("für", "à")), "windows-1252").payments[0]?.reference).toBe("Miete à Mai");
-    expect(
-      read(
-        Uint8Array.from(Buffer.from(PLAIN.replace("für", "?"), "latin1"), (byte) => (byte === 0x3f ? 0xf8 : byte)),
-        "windows-1250",
-      ).payments[0]?.reference,
-    ).toBe("Miete ř Mai");
-  });
-  it("the user's encoding is not applied to a file that is clearly UTF-8", () => {
-    expect(read(`\uFEFF${PLAIN}`, "windows-1252").payments[0]?.reference).toBe("Miete für Mai");
-    expect(read(PLAIN, "windows-1252").problems[0]?.reason).toContain(
-      '"Ã¼" stands for "ü"; the file is not windows-1252, so do not specify that encoding',
-    );
-  });
-  it("consecutive capitals are not mistaken for garbled text", () => {
-    expect(
-      ["RÍŠA", "NESCAFÉ®", "À LA CARTE"].map(
-        (text) => read(PLAIN.replace("Miete für Mai", text)).payments[0]?.reference,
-      ),
-    ).toEqual(["RÍŠA", "NESCAFÉ®", "À LA CARTE"]);
-  });
-  it("truncated UTF-16 is reported", () => {
-    expect(problemsOf(utf16(PLAIN, true).subarray(0, 101))[0]).toContain("not UTF-16LE text throughout");
   });
 });
 
@@ -305,8 +276,8 @@ describe("amounts", () => {
 describe("text", () => {
   it("that looks like a formula is escaped on writing and restored on reading", () => {
     for (const text of ["=1+1", "+49 30 1", "-Rabatt", "@SUM(A1)"]) {
-      expect(csvCell(text)).toMatch(/^'/);
-      expect(parseCsv(`${csvCell(text)},x\n`).rows[0]?.cells).toEqual([text, "x"]);
+      expect(csvCell(text)).toBe(`"'${text}"`);
+      expect(rowsOf(`${csvCell(text)},x\n`)[0]?.cells).toEqual([text, "x"]);
     }
     expect(["-12.50", "+3", "plain"].map(csvCell)).toEqual(["-12.50", "+3", "plain"]);
   });

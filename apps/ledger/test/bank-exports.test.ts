@@ -13,8 +13,8 @@ const decimals = new Map([
 ]);
 const fileOf = (...lines: readonly string[]): string => `${lines.join("\r\n")}\r\n`;
 
-function guessOf(bytes: Uint8Array): Guess {
-  const guess = guessMapping(bytes);
+function guessOf(bytes: Uint8Array, encoding?: string): Guess {
+  const guess = guessMapping(bytes, encoding);
   if (guess === undefined || "problem" in guess) throw new TypeError(guess?.problem ?? "no mapping is proposed");
   return guess;
 }
@@ -163,7 +163,7 @@ describe("a proposed mapping", () => {
     "reads a bank export with %s",
     (_, { text, encoding = "utf8", given = {}, toFillIn = [], moves: expected }) => {
       const bytes = Buffer.from(text, encoding);
-      const guess = guessOf(bytes);
+      const guess = guessOf(bytes, encoding);
       expect(guess.toFillIn).toEqual(toFillIn.map((field) => expect.stringContaining(field) as string));
       if (toFillIn.length > 0)
         expect(readMapping(JSON.stringify(guess.mapping))).toMatchObject({
@@ -214,7 +214,7 @@ describe("payments without an id", () => {
 
 describe("an invalid mapping", () => {
   it.each<[Readonly<Record<string, unknown>>, string]>([
-    [{ from: "a", to: "b", amount: "c" }, '"asset"'],
+    [{ from: "a", to: "b", amount: "c", asset: 5 }, '"asset" must be the name of a column'],
     [{ from: "a", amount: "c", asset: "d" }, 'give either "from" and "to", or "account"'],
     [{ account: "a", other: "b", debit: "c", asset: "d" }, 'give either "amount", or "debit" and "credit"'],
     [{ from: "a", to: "b", debit: "c", credit: "e", asset: "d" }, '"debit" and "credit" need "account"'],

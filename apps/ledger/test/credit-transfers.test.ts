@@ -130,9 +130,9 @@ describe("credit transfers", () => {
     ],
     ["a byte order mark and lines that end as in Windows", `\uFEFF${message(TWO).replaceAll("\n", "\r\n")}`],
   ])("are read: %s", (_, file) => {
-    const { format, payments, problems, remarks } = read(file);
+    const { format, payments, problems } = read(file);
     expect({ format, payments, problems }).toMatchObject({ format: "pain.001", payments: PAID, problems: [] });
-    expect(remarks).toEqual(['it asks for execution on "2026-12-31"; the ledger pays at once']);
+    expect(payments.map(({ date }) => date)).toEqual(["2026-12-31", "2026-12-31"]);
   });
 
   it.each([

@@ -136,11 +136,7 @@ describe("JSON", () => {
     ],
     ["other fields", '{"sum":1}', /^f\.jsonl:1: the objects must have the fields order_id,/],
     ["a list of numbers", `[{}, 5]`, /^f\.jsonl:1: /],
-    [
-      "a text of a megabyte",
-      object({ reference: "x".repeat(1 << 20) }),
-      "f.jsonl:1: reference: is longer than 4096 characters",
-    ],
+    ["a long text", object({ reference: "x".repeat(4_097) }), "f.jsonl:1: reference: is longer than 4096 characters"],
   ])("with %s is refused with line and reason", (_, text, expected) => {
     expect(problemsOf(text)).toEqual([
       typeof expected === "string" ? expected : (expect.stringMatching(expected) as string),

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { PaymentFile } from "../src/csv/payment-table.ts";
 import { readPaymentFile } from "../src/files/payment-file.ts";
-import { csvCell, parseCsv } from "../src/csv/parse.ts";
+import { csvCell } from "../src/csv/parse.ts";
+import { rowsOf } from "./csv-rows.ts";
 import { formatProblem } from "../src/csv/problem.ts";
 
 const HEADER = "order_id,account_from,bank_to,account_to,amount,purpose";
@@ -20,6 +21,7 @@ describe("orders", () => {
   it("map to transfers between accounts named after bank and number", () => {
     expect(read(`${HEADER}\n29401,1,YZ,87144583,245.20,HH\n29402,2,ST,89597016,337.27,\n`)).toEqual({
       format: "orders",
+      encoding: "utf-8",
       problems: [],
       payments: [
         {
@@ -143,13 +145,13 @@ describe("files", () => {
   });
 
   it("keep the line of a row after a quoted line break", () => {
-    const { rows } = parseCsv('a,b\n"x\ny",2\nz,3\n');
+    const rows = rowsOf('a,b\n"x\ny",2\nz,3\n');
     expect(rows.map((row) => row.line)).toEqual([1, 2, 4]);
     expect(rows[1]?.cells).toEqual(["x\ny", "2"]);
   });
 
   it("survive a round trip of cells with commas, quotes and line breaks", () => {
     const cells = ["plain", "with,comma", 'with "quotes"', "two\nlines", ""];
-    expect(parseCsv(`${cells.map(csvCell).join(",")}\n`).rows[0]?.cells).toEqual(cells);
+    expect(rowsOf(`${cells.map(csvCell).join(",")}\n`)[0]?.cells).toEqual(cells);
   });
 });

@@ -44,7 +44,17 @@ export function readDate(text: string, format: DateFormat): string | undefined {
 export const dateFormatsOf = (dates: readonly string[]): readonly DateFormat[] =>
   DATE_FORMATS.filter((format) => dates.length > 0 && dates.every((date) => readDate(date, format) !== undefined));
 
-const DATE_BEFORE = /^(?:\d{4}-\d\d-\d\d|\d{1,2}[./]\d{1,2}[./]\d{2,4})[T ]\s*/;
+/** Returns whether the text is spelled in this format, even if there is no such day. */
+export const hasFormat = (text: string, format: DateFormat): boolean => PATTERNS.get(format)?.test(text) === true;
+
+/** Banks write this date for "as soon as possible". */
+export const AS_SOON_AS_POSSIBLE = "1999-01-01";
+
+/** Returns the `date` field of a payment that is requested for a day from {@link readDate}, or "" for none. */
+export const dueOn = (date: string): { readonly date?: string } =>
+  date === "" || date === AS_SOON_AS_POSSIBLE ? {} : { date: date.padStart(10, "0") };
+
+const DATE_BEFORE = /^(\d{4}-\d\d-\d\d|\d{1,2}[./]\d{1,2}[./]\d{2,4})[T ]\s*/;
 const ZONE_BEHIND = /(?<=\d)\s?(?:Z|[+-]\d\d:?\d\d)$/;
 
 /** Accepts 9:00, 09:00, 09:00:30 or 9:00 PM, optionally after a date and before a time zone. */
@@ -54,4 +64,20 @@ export function isTimeOfDay(text: string): boolean {
     /^([01]?\d|2[0-3]):[0-5]\d(:[0-5]\d(\.\d+)?)?$/.test(time) ||
     /^(0?[1-9]|1[0-2]):[0-5]\d(:[0-5]\d)?\s?[ap]\.?m\.?$/i.test(time)
   );
+}
+
+/**
+ * Returns the days that the date before a time of day can mean, in order. That is two days for 01/02/2027, and none for
+ * 2027-02-30. Returns undefined if the time has no date.
+ */
+export function daysBefore(time: string): readonly string[] | undefined {
+  const date = DATE_BEFORE.exec(time)?.[1];
+  if (date === undefined) return undefined;
+  const readings = (...formats: readonly DateFormat[]): readonly string[] =>
+    formats.flatMap((format) => readDate(date.replaceAll(".", "/"), format) ?? []);
+  if (date.includes("-")) return readings("YYYY-MM-DD");
+  const dayFirst = readings("DD/MM/YYYY", "DD/MM/YY");
+  // Where dates are written with points, the day comes first.
+  if (!date.includes("/") && dayFirst.length > 0) return dayFirst;
+  return [...new Set([...dayFirst, ...readings("MM/DD/YYYY", "MM/DD/YY")])].sort();
 }

@@ -16,8 +16,9 @@
 import { parseAmount } from "../amount.ts";
 import { REFERENCE_LENGTH_MAX } from "../state-machine/limits.ts";
 import { ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
-import { isTimeOfDay } from "./date.ts";
-import { asAscii, idFault } from "./id-fault.ts";
+import { detached } from "./compact.ts";
+import { daysBefore, dueOn, isTimeOfDay } from "./date.ts";
+import { asAscii, idFault, ungroupedIban } from "./id-fault.ts";
 import { oneLine } from "./memo.ts";
 import type { PlainDecimal } from "./number.ts";
 import { quoted } from "./problem.ts";
@@ -36,6 +37,8 @@ export interface Payment {
   readonly amount: string;
   readonly minor: bigint;
   readonly reference: string;
+  /** The day for which the file requests the payment, as YYYY-MM-DD. */
+  readonly date?: string;
   /** What the reference has no room for. See `memo.ts`. */
   readonly memo?: string;
   /** The payments that release 0.2 may have made for this line, if it read the line differently. */
@@ -45,8 +48,8 @@ export interface Payment {
 }
 
 export interface FormatOptions {
-  /** The asset to use for files that name none. */
-  readonly asset: string;
+  /** The asset to use for files that name none. It may be left out if the ledger has only one. */
+  readonly asset?: string | undefined;
   /** The number of decimals of each asset of the ledger, by code. */
   readonly decimals: ReadonlyMap<string, number>;
 }
@@ -58,8 +61,14 @@ export interface Row {
   decimal(text: string): PlainDecimal;
 }
 
-/** The row's payment, or its first invalid field with the reason. Undefined for a row that is skipped. */
-export type ReadRow = { readonly payment: Payment } | { readonly field: string; readonly reason: string } | undefined;
+/**
+ * The row's payment, or its first invalid field with the reason. Undefined for a row that is skipped. A `remark` reports
+ * what was inferred, and the file shows the first one.
+ */
+export type ReadRow =
+  | { readonly payment: Payment; readonly remark?: string }
+  | { readonly field: string; readonly reason: string }
+  | undefined;
 
 /** How the rows of a table become payments. */
 export interface Layout {
@@ -72,6 +81,8 @@ export interface Layout {
   readonly idColumn: string | undefined;
   /** The columns that hold amounts. The decimal mark is inferred from all of them together. */
   readonly amounts: readonly string[];
+  /** Set if the rows name no currency, so that `read` needs `options.asset`. */
+  readonly lacksAsset?: boolean;
   read(row: Row, options: FormatOptions): ReadRow;
 }
 
@@ -158,7 +169,16 @@ export function checkPayment(fields: Fields, row: Row, options: FormatOptions): 
     return wrong(fields.reference, `has ${reference.length} characters; the limit is ${REFERENCE_LENGTH_MAX}`);
   const text = "text" in plain ? plain.text : "";
   return {
-    payment: { line: row.line, id: fields.id[1], from, to, asset, amount: text, minor: amount.minor, reference },
+    payment: {
+      line: row.line,
+      id: detached(fields.id[1]),
+      from,
+      to,
+      asset,
+      amount: text,
+      minor: amount.minor,
+      reference: detached(reference),
+    },
   };
 }
 
@@ -202,13 +222,22 @@ const orders: PaymentFormat = {
   columns: ["order_id", "account_from", "bank_to", "account_to", "amount", "purpose"],
   idColumn: "order_id",
   amounts: ["amount"],
+  lacksAsset: true,
   read: (row, options) =>
     check(
       {
         id: ["order_id", row.cell("order_id")],
-        from: { column: "account_from", bank: ["account_from", HOME_BANK], account: row.cell("account_from") },
-        to: { column: "account_to", bank: ["bank_to", row.cell("bank_to")], account: row.cell("account_to") },
-        asset: ["amount", options.asset],
+        from: {
+          column: "account_from",
+          bank: ["account_from", HOME_BANK],
+          account: ungroupedIban(row.cell("account_from")),
+        },
+        to: {
+          column: "account_to",
+          bank: ["bank_to", row.cell("bank_to")],
+          account: ungroupedIban(row.cell("account_to")),
+        },
+        asset: ["amount", options.asset ?? ""],
         amount: ["amount", row.cell("amount")],
         reference: ["purpose", `order ${row.cell("order_id")} ${row.cell("purpose")}`.trim()],
       },
@@ -216,6 +245,20 @@ const orders: PaymentFormat = {
       options,
     ),
 };
+
+/** Checks the column `time`, and gives the payment the date in it. A date with two readings must not be paid early. */
+function withTime(payment: Payment, time: string): ReadRow {
+  if (!isTimeOfDay(time))
+    return { field: "time", reason: `is ${quoted(time)}; write hh:mm or hh:mm:ss, or with a date YYYY-MM-DD hh:mm` };
+  const days = daysBefore(time);
+  if (days === undefined) return { payment };
+  const latest = days.at(-1);
+  if (latest === undefined) return { field: "time", reason: `is ${quoted(time)}, but there is no such day` };
+  const dated = { ...payment, ...dueOn(latest) };
+  if (days.length === 1) return { payment: dated };
+  const remark = `${quoted(time)} on line ${payment.line} can be ${days.join(" or ")}, so such rows wait until the later day`;
+  return { payment: dated, remark };
+}
 
 const payments: PaymentFormat = {
   name: "payments",
@@ -233,19 +276,18 @@ const payments: PaymentFormat = {
   idColumn: "payment_id",
   amounts: ["amount"],
   read: (row, options) => {
-    const time = row.cell("time");
     const read = check(
       {
         id: ["payment_id", row.cell("payment_id")],
         from: {
           column: "debtor_account",
           bank: ["debtor_bank", row.cell("debtor_bank")],
-          account: row.cell("debtor_account"),
+          account: ungroupedIban(row.cell("debtor_account")),
         },
         to: {
           column: "creditor_account",
           bank: ["creditor_bank", row.cell("creditor_bank")],
-          account: row.cell("creditor_account"),
+          account: ungroupedIban(row.cell("creditor_account")),
         },
         asset: ["currency", row.cell("currency")],
         amount: ["amount", row.cell("amount")],
@@ -254,9 +296,7 @@ const payments: PaymentFormat = {
       row,
       options,
     );
-    return read === undefined || "reason" in read || isTimeOfDay(time)
-      ? read
-      : { field: "time", reason: `is ${quoted(time, 20)}; write hh:mm or hh:mm:ss` };
+    return read === undefined || "reason" in read ? read : withTime(read.payment, row.cell("time"));
   },
 };
 
@@ -269,8 +309,8 @@ const transfers: PaymentFormat = {
   read: (row, options) => {
     const cellOf = (column: string): readonly [string, string] => [column, row.cell(column)];
     const id = cellOf("id");
-    const from = cellOf("from");
-    const to = cellOf("to");
+    const from = ["from", ungroupedIban(row.cell("from"))] as const;
+    const to = ["to", ungroupedIban(row.cell("to"))] as const;
     const problem = idProblem(id[1], asAscii(id[1]));
     if (problem !== undefined) return wrong(id, problem);
     for (const side of [from, to]) {

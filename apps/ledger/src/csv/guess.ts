@@ -2,12 +2,12 @@
  * Proposes a mapping from a file's header and cells, using the column names that banks commonly use. Anything that it
  * cannot infer is left as "?", which no import accepts.
  */
+import { detached } from "./compact.ts";
 import { dateFormatsOf } from "./date.ts";
 import { HOME_BANK } from "./formats.ts";
 import { TO_FILL_IN, type Source } from "./mapping.ts";
 import { decimalMarkOf } from "./number.ts";
-import { parseCsv, type CsvRow } from "./parse.ts";
-import { quoted } from "./problem.ts";
+import { quoted, type LineProblem } from "./problem.ts";
 import { statementProblem } from "./statements.ts";
 import { columnKey, findTable, type Table } from "./table.ts";
 import { readText } from "./text.ts";
@@ -57,15 +57,15 @@ const PENDING = /^(vorgemerkt|pending|offen|reserved|reverted|declined|failed|ca
 const PATTERNS = new Map(
   Object.entries(NAMES).map(([role, { source }]) => [role as Role, new RegExp(source.replace(/_\??/g, ""))]),
 );
-const isNamedAs = (role: Role, name: string): boolean =>
-  PATTERNS.get(role)?.test(columnKey(name).replace(/[_.]/g, "")) === true;
+const withoutJoints = (name: string): string => columnKey(name).replace(/[_.]/g, "");
+const isNamedAs = (role: Role, name: string): boolean => PATTERNS.get(role)?.test(withoutJoints(name)) === true;
 
 /** Returns the roles of a row that names amounts, and that has at least `known` names with a role. */
 function rolesOf(cells: readonly string[], known: number): Roles | undefined {
-  const free = new Set(cells);
+  const free = new Map([...new Set(cells)].map((cell) => [cell, withoutJoints(cell)]));
   const roles: Partial<Record<Role, string>> = {};
-  for (const role of PATTERNS.keys()) {
-    const name = [...free].find((cell) => isNamedAs(role, cell));
+  for (const [role, pattern] of PATTERNS) {
+    const [name] = free.entries().find(([, key]) => pattern.test(key)) ?? [];
     if (name === undefined) continue;
     roles[role] = name;
     free.delete(name);
@@ -90,16 +90,48 @@ export interface Guess {
   readonly unused: readonly { readonly column: string; readonly values: readonly string[] }[];
 }
 
+const VALUES_SHOWN = 3;
+
+/** A table with what one pass over its rows has shown. */
+interface Surveyed extends Table<Roles> {
+  readonly rowCount: number;
+  /** The different values of each column. Of a column whose values decide nothing, only the first few are kept. */
+  readonly values: readonly (readonly string[])[];
+  /** The position of the first column with each name. */
+  readonly positions: ReadonlyMap<string, number>;
+}
+
+/** Returns a problem if the table exceeds a limit. The import reports a malformed row, so it is skipped here. */
+function survey(table: Table<Roles>): Surveyed | LineProblem {
+  const { debit, credit, direction, asset, status, date, id } = table.found;
+  const deciding = new Set([debit, credit, direction, asset, status, date, id]);
+  const positions = new Map<string, number>();
+  const columns = table.header.cells.map((name, at) => {
+    const isFirst = positions.getOrInsert(name, at) === at;
+    const decides = isFirst && (deciding.has(name) || isNamedAs("amount", name));
+    return { values: new Set<string>(), max: decides ? Infinity : VALUES_SHOWN };
+  });
+  let rowCount = 0;
+  for (const row of table.rows()) {
+    if ("reason" in row && row.column === undefined) return row;
+    if ("reason" in row) continue;
+    rowCount++;
+    for (const [at, cell] of row.cells.entries()) {
+      const column = columns[at];
+      if (column === undefined) break;
+      if (cell !== "" && column.values.size < column.max && !column.values.has(cell)) column.values.add(detached(cell));
+    }
+  }
+  return { ...table, rowCount, values: columns.map(({ values }) => [...values]), positions };
+}
+
 interface Found {
-  readonly table: Table<Roles>;
-  readonly titles: readonly CsvRow[];
+  readonly table: Surveyed;
   readonly toFillIn: string[];
 }
 
-const valuesIn = ({ header, rows }: Table<Roles>, column: string | undefined): readonly string[] => {
-  const at = header.cells.indexOf(column ?? "");
-  return at < 0 ? [] : [...new Set(rows.map(({ cells }) => cells[at] ?? "").filter((cell) => cell !== ""))];
-};
+const valuesIn = ({ values, positions }: Surveyed, column: string | undefined): readonly string[] =>
+  column === undefined ? [] : (values[positions.get(column) ?? -1] ?? []);
 
 function unknown({ toFillIn }: Found, field: string, hint: string): { readonly value: string } {
   toFillIn.push(`${field}: ${hint}`);
@@ -152,7 +184,7 @@ function statementParties(found: Found): Readonly<Record<string, Source>> {
   const { table } = found;
   const { account, other, iban, number, bank, sortCode } = table.found;
   const varies = (column: string | undefined): boolean => valuesIn(table, column).length > 1;
-  const isOwn = number !== undefined && table.rows.length > 1 && !varies(number);
+  const isOwn = number !== undefined && table.rowCount > 1 && !varies(number);
   const own = account ?? (isOwn ? number : undefined);
   const party = other ?? (account !== undefined || varies(iban) ? iban : undefined);
   const partyBank = bank ?? (varies(sortCode) ? sortCode : undefined);
@@ -194,7 +226,7 @@ function amountsOf({ table, toFillIn }: Found): Readonly<Record<string, unknown>
 }
 
 function assetOf(found: Found): Source {
-  const { table, titles } = found;
+  const { table } = found;
   const { asset, amount, debit, credit } = table.found;
   const values = valuesIn(table, asset);
   if (values.length > 0 && values.every((value) => /^([A-Za-z]{3}|€)$/.test(value))) return asset ?? "";
@@ -203,7 +235,7 @@ function assetOf(found: Found): Source {
   const named = (cells: readonly string[]): readonly string[] =>
     cells.flatMap((cell) => cell.match(/\p{Sc}|\b(?!BIC|BLZ)[A-Z]{3}\b/gu) ?? []);
   const own = named(texts);
-  const currencies = own.length > 0 ? own : named(titles.flatMap(({ cells }) => cells));
+  const currencies = own.length > 0 ? own : named(table.titles.flatMap(({ cells }) => cells));
   const isEuro =
     values.length === 0 && currencies.length > 0 && currencies.every((one) => one === "€" || one === "EUR");
   return isEuro ? { value: "EUR" } : unknown(found, "asset", "the currency, for example EUR");
@@ -237,8 +269,6 @@ function datesOf({ table, toFillIn }: Found): Readonly<Record<string, unknown>> 
   return { date, dateFormat: TO_FILL_IN };
 }
 
-const VALUES_SHOWN = 3;
-
 /** Returns the columns that a field of a mapping names. A key of an object is a column, unless it holds a fixed value. */
 function columnsIn(source: unknown): readonly string[] {
   if (typeof source === "string") return [source];
@@ -246,12 +276,12 @@ function columnsIn(source: unknown): readonly string[] {
   return typeof source === "object" && source !== null && !("value" in source) ? Object.keys(source) : [];
 }
 
-function unusedOf(table: Table<Roles>, mapping: Guess["mapping"]): Guess["unused"] {
+function unusedOf(table: Surveyed, mapping: Guess["mapping"]): Guess["unused"] {
   const { dateFormat: _format, decimal: _decimal, separator: _separator, encoding: _encoding, ...sources } = mapping;
   const used = new Set(Object.values(sources).flatMap(columnsIn));
   return table.header.cells.flatMap((column, at) => {
-    const values = [...new Set(table.rows.map(({ cells }) => cells[at] ?? "").filter((cell) => cell !== ""))];
-    const isUsed = used.has(column) && table.header.cells.indexOf(column) === at;
+    const values = table.values[at] ?? [];
+    const isUsed = used.has(column) && table.positions.get(column) === at;
     return isUsed || (column === "" && values.length === 0) ? [] : [{ column, values: values.slice(0, VALUES_SHOWN) }];
   });
 }
@@ -264,20 +294,20 @@ export function guessMapping(
   bytes: Uint8Array,
   givenEncoding?: string,
 ): Guess | { readonly line: number; readonly problem: string } | undefined {
-  const decoded = readText(bytes, givenEncoding);
-  if ("problem" in decoded) return decoded;
-  const { text } = decoded;
-  const statement = statementProblem(text);
+  const text = readText(bytes, givenEncoding);
+  if ("problem" in text) return { line: text.problem.line, problem: text.problem.reason };
+  const statement = statementProblem(text.start);
   if (statement !== undefined) return { line: 1, problem: statement };
-  const table = findTable(text, { accept: (cells) => rolesOf(cells, 3) }) ?? findTable(text, { accept: sparseRolesOf });
-  if (table === undefined) return undefined;
+  const located =
+    findTable(text, { accept: (cells) => rolesOf(cells, 3) }) ?? findTable(text, { accept: sparseRolesOf });
+  if (located === undefined) return undefined;
+  const table = "reason" in located ? located : survey(located);
   if ("reason" in table) return { line: table.line, problem: table.reason };
-  const titles = parseCsv(text, table.separator, 40).rows.filter(({ line }) => line < table.header.line);
-  const found: Found = { table, titles, toFillIn: [] };
+  const found: Found = { table, toFillIn: [] };
   const { amount, debit, credit, id } = table.found;
   const reference = table.found.reference ?? table.found.text;
   const amounts = [amount, debit, credit].flatMap((column) => valuesIn(table, column));
-  const balances = titles
+  const balances = table.titles
     .flatMap(({ cells }) => cells)
     .filter((cell) => /^\D*\d(?:[\d.,' ]*\d)?[.,]\d\d\D*$/.test(cell));
   const decimal = decimalMarkOf(amounts) ?? decimalMarkOf(balances);
@@ -290,7 +320,7 @@ export function guessMapping(
     ...(reference !== undefined && {
       reference: areOrders(table.found) && id !== undefined ? [{ value: "order" }, id, reference] : reference,
     }),
-    ...(ids.length === table.rows.length && { id }),
+    ...(ids.length === table.rowCount && { id }),
     ...datesOf(found),
     ...(decimal !== undefined && { decimal }),
     separator: table.separator,

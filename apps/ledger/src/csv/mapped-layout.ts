@@ -2,9 +2,9 @@
  * Reads the rows of any table through a mapping. The direction of a payment follows from the amount's sign or from its
  * column.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { REFERENCE_LENGTH_MAX } from "../state-machine/limits.ts";
-import { readDate } from "./date.ts";
+import { DATE_FORMATS, dateFormatsOf, dueOn, hasFormat, readDate, type DateFormat } from "./date.ts";
 import {
   checkPayment,
   withoutCurrency,
@@ -14,7 +14,7 @@ import {
   type ReadRow,
   type Row,
 } from "./formats.ts";
-import { asAscii, characterName, idFault } from "./id-fault.ts";
+import { asAscii, characterName, idFault, ungroupedIban } from "./id-fault.ts";
 import { columnsOf, partsOf, type Mapping, type Source } from "./mapping.ts";
 import { quoted } from "./problem.ts";
 import { asciiOf, textOf } from "./resaved.ts";
@@ -25,9 +25,9 @@ type Problem = { readonly field: string; readonly reason: string };
 const columnOf = (source: Source | undefined): string =>
   partsOf(source).findLast((part) => typeof part === "string") ?? "";
 
-const valueOf = (row: Row, source: Source | undefined, glue: string): string =>
+const valueOf = (row: Row, source: Source | undefined, glue: string, tidy = (text: string): string => text): string =>
   partsOf(source)
-    .map((part) => (typeof part === "string" ? row.cell(part) : part.value))
+    .map((part) => tidy(typeof part === "string" ? row.cell(part) : part.value))
     .filter((text) => text !== "")
     .join(glue);
 
@@ -118,7 +118,7 @@ type Sides = {
 function parties(row: Row, m: Mapping, pays: boolean): Sides | Problem {
   const sideOf = (source: Source | undefined): readonly [string, string] => [
     columnOf(source),
-    withoutGroups(valueOf(row, source, ":")),
+    withoutGroups(valueOf(row, source, ":", ungroupedIban)),
   ];
   const own = sideOf(m.from ?? m.account);
   const other = sideOf(m.to ?? m.other);
@@ -136,8 +136,7 @@ function parties(row: Row, m: Mapping, pays: boolean): Sides | Problem {
   return pays ? { from: own, to: other } : { from: other, to: own };
 }
 
-const digest = (...parts: readonly unknown[]): string =>
-  createHash("sha256").update(JSON.stringify(parts)).digest("hex").slice(0, 16);
+const digest = (...parts: readonly unknown[]): string => hash("sha256", JSON.stringify(parts)).slice(0, 16);
 
 /**
  * Derives an id from a line's content, with a counter that distinguishes identical lines in one file. `facts` are
@@ -150,11 +149,13 @@ export function idFromContent(
   facts: readonly string[] = [],
 ): string {
   const moved = [from, to, asset, minor.toString(), ...facts];
-  const contentId =
-    date === "" ? digest(...moved, asciiOf(reference)) : `${date}.${digest(...moved)}.${digest(textOf(reference))}`;
-  const nth = (counts.get(contentId) ?? 0) + 1;
-  counts.set(contentId, nth);
-  return `${contentId}.${nth}`;
+  const content =
+    date === "" ? [digest(...moved, asciiOf(reference))] : [date, digest(...moved), digest(textOf(reference))];
+  // The first id also serves as the key, so that the counters hold no strings of their own.
+  const first = [...content, 1].join(".");
+  const nth = (counts.get(first) ?? 0) + 1;
+  counts.set(first, nth);
+  return nth === 1 ? first : [...content, nth].join(".");
 }
 
 /**
@@ -167,18 +168,26 @@ export const movementOf = (id: string): string | undefined =>
 /** Returns whether the id was derived by `idFromContent`, with or without a date. */
 export const isDerivedId = (id: string): boolean => /^(?:\d{4}-\d\d-\d\d\.[0-9a-f]{16}\.)?[0-9a-f]{16}\.\d+$/.test(id);
 
+/** Explains why a cell is no date in the mapping's format, and what would help. */
+function dateFault(text: string, format: DateFormat): string {
+  const fitting = dateFormatsOf([text]);
+  const cause = `is ${quoted(text)}, which is not a date in the format ${format}`;
+  if (fitting.length > 0) return `${cause}; set "dateFormat" in the mapping to ${fitting.join(" or ")}`;
+  if (hasFormat(text, format)) return `is ${quoted(text)}, but there is no such day`;
+  if (!/\d/.test(text)) return `${cause}; use "skipRows" to skip rows that are not payments`;
+  return `${cause}; save the dates in a format that "dateFormat" can name: ${DATE_FORMATS.join(", ")}`;
+}
+
 function readMapped(
   row: Row,
   m: Mapping,
   { counts, options }: { readonly counts: Map<string, number>; readonly options: FormatOptions },
 ): ReadRow {
   if (skips(row, m)) return undefined;
-  const date = m.date === undefined || m.dateFormat === undefined ? "" : readDate(row.cell(m.date), m.dateFormat);
-  if (date === undefined) {
-    const reason =
-      `is ${quoted(row.cell(m.date ?? ""))}, which is not a date in the format ${String(m.dateFormat)}; ` +
-      `use "skipRows" to skip rows that are not payments`;
-    return { field: m.date ?? "", reason };
+  let date = "";
+  if (m.date !== undefined && m.dateFormat !== undefined) {
+    date = readDate(row.cell(m.date), m.dateFormat) ?? "";
+    if (date === "") return { field: m.date, reason: dateFault(row.cell(m.date), m.dateFormat) };
   }
   const moved = movement(row, m);
   if ("reason" in moved) return moved;
@@ -208,18 +217,24 @@ function readMapped(
     row,
     options,
   );
-  if ("reason" in read || id !== "") return read;
-  return { payment: { ...read.payment, id: idFromContent(read.payment, date, counts) } };
+  if ("reason" in read) return read;
+  const { payment } = read;
+  return { payment: { ...payment, id: id === "" ? idFromContent(payment, date, counts) : payment.id, ...dueOn(date) } };
 }
 
 /** Creates a layout for one pass over one file. It cannot be reused, because it counts identical lines. */
 export function mappedLayout(mapping: Mapping): Layout {
   const counts = new Map<string, number>();
+  let withAsset: Mapping | undefined;
   return {
     name: "mapped",
     columns: columnsOf(mapping),
     idColumn: mapping.id,
     amounts: [mapping.amount, mapping.debit, mapping.credit].filter((column) => column !== undefined),
-    read: (row, options) => readMapped(row, mapping, { counts, options }),
+    lacksAsset: mapping.asset === undefined,
+    read: (row, options) => {
+      withAsset ??= { ...mapping, asset: mapping.asset ?? { value: options.asset ?? "" } };
+      return readMapped(row, withAsset, { counts, options });
+    },
   };
 }

@@ -29,7 +29,8 @@ export interface Mapping {
   readonly credit?: string | undefined;
   /** For unsigned amounts, the values by column which mean that `account` pays, such as { "S/H": ["S"] }. */
   readonly pays?: Readonly<Record<string, readonly string[]>> | undefined;
-  readonly asset: Source;
+  /** By default the asset is that of `--asset`, or the only one of the ledger. */
+  readonly asset?: Source | undefined;
   readonly reference?: Source | undefined;
   /** The column of ids, which must be unique in the file. Without it, a payment is identified by its content. */
   readonly id?: string | undefined;
@@ -68,7 +69,7 @@ const SCHEMA: z.ZodType<Mapping> = z.strictObject({
   debit: column.optional(),
   credit: column.optional(),
   pays: valuesOf.optional(),
-  asset: source,
+  asset: source.optional(),
   reference: source.optional(),
   id: column.optional(),
   date: column.optional(),
@@ -108,8 +109,13 @@ function contradiction(m: Mapping): string | undefined {
 
 export type ReadMapping = { readonly mapping: Mapping } | { readonly problem: string };
 
+/** The most characters in a mapping file. */
+const MAPPING_LENGTH_MAX = 65_536;
+
 /** Parses a mapping file. A problem is a clause that follows the file's name in a message. */
 export function readMapping(text: string): ReadMapping {
+  if (text.length > MAPPING_LENGTH_MAX)
+    return { problem: `is longer than ${MAPPING_LENGTH_MAX} characters, which is too long for a mapping` };
   let value: unknown;
   try {
     value = JSON.parse(text.replace(/^\uFEFF/, ""));

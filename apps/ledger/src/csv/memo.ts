@@ -11,7 +11,9 @@ const DATED = /^Requested for (\d{4}-\d\d-\d\d)\.(?: |$)/;
 
 /** Joins the lines of a text. */
 export const oneLine = (text: string): string =>
-  text.normalize("NFC").replace(/\s+/g, (space) => (/[\t\r\n]/.test(space) ? " " : space));
+  /^[ -~]*$/.test(text)
+    ? text
+    : text.normalize("NFC").replace(/\s+/g, (space) => (/[\t\r\n]/.test(space) ? " " : space));
 
 /** Cuts a text without splitting a character that takes two code units. */
 const cut = (text: string, length: number): string => text.slice(0, length).replace(/[\ud800-\udbff]$/, "");

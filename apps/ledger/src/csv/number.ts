@@ -7,26 +7,40 @@ export type DecimalMark = "." | ",";
 
 /** Matches the spaces and apostrophes that separate groups of three digits. */
 const SPACES = /(?<=\d)[\s'’](?=\d{3}(?:\D|$))/gu;
-const grouped = (mark: DecimalMark): RegExp =>
-  mark === "." ? /^\d{1,3}(?:,\d{3})+(?:\.\d+)?$/ : /^\d{1,3}(?:\.\d{3})+(?:,\d+)?$/;
+const GROUPED: Readonly<Record<DecimalMark, RegExp>> = {
+  ".": /^\d{1,3}(?:,\d{3})+(?:\.\d+)?$/,
+  ",": /^\d{1,3}(?:\.\d{3})+(?:,\d+)?$/,
+};
 
 /** Returns the decimal mark if this text alone determines it. */
 function provenMark(digits: string): DecimalMark | undefined {
-  if (grouped(".").test(digits) && (digits.includes(".") || digits.split(",").length > 2)) return ".";
-  if (grouped(",").test(digits) && (digits.includes(",") || digits.split(".").length > 2)) return ",";
+  if (GROUPED["."].test(digits) && (digits.includes(".") || digits.split(",").length > 2)) return ".";
+  if (GROUPED[","].test(digits) && (digits.includes(",") || digits.split(".").length > 2)) return ",";
   const [, whole = "", mark, decimals = ""] = /^(\d*)([.,])(\d+)$/.exec(digits) ?? [];
   if (mark === undefined || (decimals.length === 3 && /^[1-9]\d{0,2}$/.test(whole))) return undefined;
   return mark as DecimalMark;
 }
 
+/** Collects the decimal marks that a file's amounts determine. */
+export class DecimalMarks {
+  readonly #marks = new Set<DecimalMark>();
+
+  add(amount: string): void {
+    const mark = provenMark(amount.replace(SPACES, "").replace(/[^\d.,]/g, ""));
+    if (mark !== undefined) this.#marks.add(mark);
+  }
+
+  /** The mark of the file. It is undefined if no amount determines it or they disagree. */
+  get agreed(): DecimalMark | undefined {
+    return this.#marks.size === 1 ? [...this.#marks][0] : undefined;
+  }
+}
+
 /** Infers the decimal mark from a file's amounts. Returns undefined if none of them determines it or they disagree. */
 export function decimalMarkOf(amounts: Iterable<string>): DecimalMark | undefined {
-  const marks = new Set<DecimalMark>();
-  for (const amount of amounts) {
-    const mark = provenMark(amount.replace(SPACES, "").replace(/[^\d.,]/g, ""));
-    if (mark !== undefined) marks.add(mark);
-  }
-  return marks.size === 1 ? [...marks][0] : undefined;
+  const marks = new DecimalMarks();
+  for (const amount of amounts) marks.add(amount);
+  return marks.agreed;
 }
 
 /** Normalises the numbers in a text by removing what spreadsheets add or drop. Both 007 and 7.0 become 7. */
@@ -39,16 +53,16 @@ export type PlainDecimal = { readonly text: string } | { readonly problem: strin
  * Rewrites an amount with a decimal point and no other marks, for `parseAmount` to validate. Text that is not a number
  * is passed through.
  *
- * `mark` is the decimal mark that was inferred from the file or given by the user. With `pointIsPlain`, the point in
- * 1.234 is a decimal point even without such evidence.
+ * `mark` returns the decimal mark that was inferred from the file or given by the user. It is called only for an
+ * ambiguous amount. With `pointIsPlain`, the point in 1.234 is a decimal point even without such evidence.
  */
 export function plainDecimal(
   text: string,
-  { mark, pointIsPlain }: { readonly mark: DecimalMark | undefined; readonly pointIsPlain: boolean },
+  { mark, pointIsPlain }: { readonly mark: () => DecimalMark | undefined; readonly pointIsPlain: boolean },
 ): PlainDecimal {
   const digits = text.replace(SPACES, "");
   if (!/^\d*[.,][\d.,]*$/.test(digits)) return { text: digits };
-  const decimal = provenMark(digits) ?? mark;
+  const decimal = provenMark(digits) ?? mark();
   if (decimal === undefined) {
     const [, whole = "", own, rest = ""] = /^(\d+)([.,])(\d{3})$/.exec(digits) ?? [];
     if (own === undefined || (own === "." && pointIsPlain)) return { text: digits };
@@ -58,7 +72,7 @@ export function plainDecimal(
         "write it with two decimals and no thousands separator",
     };
   }
-  if (grouped(decimal).test(digits))
+  if (GROUPED[decimal].test(digits))
     return { text: digits.replaceAll(decimal === "." ? "," : ".", "").replace(",", ".") };
   return { text: decimal === "," ? digits.replace(",", ".") : digits };
 }

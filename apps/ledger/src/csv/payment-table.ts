@@ -1,20 +1,36 @@
-/** Reads a whole table of payments and reports every problem in it. */
-import { FORMATS, type FormatOptions, type Layout, type Payment, type PaymentFormat, type Row } from "./formats.ts";
+/** Reads a whole table of payments row by row, and reports the problems in it. */
+import { SharedValues } from "./compact.ts";
+import {
+  FORMATS,
+  type FormatOptions,
+  type Layout,
+  type Payment,
+  type PaymentFormat,
+  type ReadRow,
+  type Row,
+} from "./formats.ts";
 import { mappedLayout } from "./mapped-layout.ts";
 import type { Mapping } from "./mapping.ts";
-import { decimalMarkOf, plainDecimal, type DecimalMark } from "./number.ts";
-import { parseCsv, SEPARATORS, type CsvRow } from "./parse.ts";
-import { lineProblem, quoted, type LineProblem } from "./problem.ts";
+import { decimalMarkOf, DecimalMarks, plainDecimal, type DecimalMark } from "./number.ts";
+import { SEPARATORS, type CsvRow } from "./parse.ts";
+import { lineProblem, PROBLEMS_MAX, quoted, type LineProblem } from "./problem.ts";
 import { visible } from "@narses/admin";
-import { textOf } from "./resaved.ts";
-import { columnKey, findTable, withoutEmptyEnd, type Table } from "./table.ts";
+import { repeatedIds } from "./repeated-ids.ts";
+import { columnKey, findTable, firstRows, malformedStart, withoutEmptyEnd, type Table } from "./table.ts";
+import type { FileText } from "./text.ts";
 
 export interface PaymentFile {
   readonly format: Layout["name"] | "pain.001" | "journal" | undefined;
   readonly payments: readonly Payment[];
   /** The problems in order of line. The file may be imported only if there are none. */
   readonly problems: readonly LineProblem[];
-  /** Notable things that were inferred about the file, such as its encoding or a decimal comma. */
+  /** Set if the file has more problems than `problems` holds. */
+  readonly hasMoreProblems?: true;
+  /** The encoding in which the text was read, by its name in the Encoding Standard. */
+  readonly encoding?: string;
+  /** Set if the bytes could not be read as text, and naming their encoding can help. */
+  readonly needsEncoding?: true;
+  /** Notable things that were inferred about the file, such as a decimal comma. */
   readonly remarks?: readonly string[];
   /** When the file says that it was created, in Unix milliseconds. */
   readonly createdMs?: number;
@@ -27,9 +43,9 @@ export interface PaymentFileOptions extends FormatOptions {
   readonly format?: PaymentFormat["name"] | undefined;
   /** A mapping for a layout that is not built in. */
   readonly mapping?: Mapping | undefined;
-  /** The text encoding. By default it is inferred from the bytes. */
+  /** The encoding of a file without a byte order mark. By default it is that of the XML declaration, or UTF-8. */
   readonly encoding?: string | undefined;
-  /** Whether rows of different payers may share an id, as they may in a strict ledger. */
+  /** This field has no effect, because rows of different payers may always share an id. */
   readonly idsPerPayer?: boolean | undefined;
 }
 
@@ -68,18 +84,17 @@ function foreignColumn({ header, found }: Table<Layout>): LineProblem | undefine
 export interface TableSource {
   /** Returns the table whose header is the first row that `accept` recognises. */
   readonly find: <T>(accept: (cells: readonly string[]) => T | undefined) => Table<T> | LineProblem | undefined;
-  /** The line of the first row. */
-  readonly first: number;
+  /** Returns the line of the first row, or its problem if it is malformed. */
+  readonly first: () => number | LineProblem;
   /** The word for the table's columns. JSON has no header, so its columns are called fields. */
   readonly parts: "columns" | "fields";
 }
 
 /** Creates a source for CSV text. `skipLines` and `separator` come from a mapping. */
-export function csvSource(text: string, search: Pick<Mapping, "separator" | "skipLines"> = {}): TableSource {
-  const [row] = parseCsv(text, ",", 1).rows;
+export function csvSource(text: FileText, search: Pick<Mapping, "separator" | "skipLines"> = {}): TableSource {
   return {
     find: (accept) => findTable(text, { accept, separator: search.separator, skipLines: search.skipLines }),
-    first: row?.line ?? 1,
+    first: () => malformedStart(text) ?? firstRows(text, ",").next().value?.line ?? 1,
     parts: "columns",
   };
 }
@@ -113,6 +128,8 @@ function noHeader({ find, first, parts }: TableSource, layouts: readonly Layout[
         `${columns.map((name) => quoted(name)).join(", ")}, which ${wanted}`,
     );
   }
+  const line = first();
+  if (typeof line !== "number") return line;
   if (layouts[0]?.name === "mapped")
     return lineProblem(
       1,
@@ -120,28 +137,25 @@ function noHeader({ find, first, parts }: TableSource, layouts: readonly Layout[
     );
   const expected = layouts.map((layout) => layout.columns.join(",")).join("  or  ");
   if (parts === "fields")
-    return lineProblem(first, `the objects must have the fields ${expected}; use --map to read other fields`);
+    return lineProblem(line, `the objects must have the fields ${expected}; use --map to read other fields`);
   const separators = Object.values(SEPARATORS).join(", ");
   const otherLayouts = "for any other layout, write a mapping with --guess and pass it with --map";
-  return lineProblem(first, `the header must be ${expected}, separated by ${separators}; ${otherLayouts}`);
+  return lineProblem(line, `the header must be ${expected}, separated by ${separators}; ${otherLayouts}`);
 }
 
 interface Reading {
   readonly table: Table<Layout>;
   /** Returns the index of a column, or −1 if the file lacks it. */
   readonly positionOf: (column: string) => number;
-  readonly mark: DecimalMark | undefined;
+  readonly decimal: Row["decimal"];
   readonly options: PaymentFileOptions;
 }
 
 function positionsOf(header: CsvRow): (column: string) => number {
   const keys = header.cells.map(columnKey);
   const known = new Map<string, number>();
-  return (column) => {
-    const position = known.get(column) ?? keys.indexOf(columnKey(column));
-    known.set(column, position);
-    return position;
-  };
+  const positionIn = (column: string): number => keys.indexOf(columnKey(column));
+  return (column) => known.getOrInsertComputed(column, positionIn);
 }
 
 /**
@@ -156,11 +170,11 @@ function cellsOf({ cells }: CsvRow, { table: { header, found, separator }, posit
   return [...cells.slice(0, width), ...withoutEmptyEnd(cells.slice(width))];
 }
 
-function readRow(row: CsvRow, reading: Reading): Payment | LineProblem | undefined {
+function readRow(row: CsvRow, reading: Reading): Extract<ReadRow, { payment: Payment }> | LineProblem | undefined {
   const {
     table: { header, found: layout, separator },
     positionOf,
-    mark,
+    decimal,
     options,
   } = reading;
   const cells = cellsOf(row, reading);
@@ -181,11 +195,11 @@ function readRow(row: CsvRow, reading: Reading): Payment | LineProblem | undefin
   const typed: Row = {
     line: row.line,
     cell: (column) => cells[positionOf(column)] ?? "",
-    decimal: (text) => plainDecimal(text, { mark, pointIsPlain: separator === "," }),
+    decimal,
   };
   const result = layout.read(typed, options);
   if (result === undefined) return undefined;
-  if ("payment" in result) return result.payment;
+  if ("payment" in result) return result;
   const position = positionOf(result.field);
   return {
     line: row.line,
@@ -195,32 +209,84 @@ function readRow(row: CsvRow, reading: Reading): Payment | LineProblem | undefin
   };
 }
 
-function readRows(reading: Reading): {
-  readonly payments: readonly Payment[];
-  readonly problems: readonly LineProblem[];
-} {
-  const { table, positionOf } = reading;
-  const { idColumn } = table.found;
+function readRows(
+  rows: Iterable<CsvRow | LineProblem>,
+  reading: Reading,
+): Required<Pick<PaymentFile, "payments" | "problems" | "remarks">> {
+  const { idColumn } = reading.table.found;
   const payments: Payment[] = [];
   const problems: LineProblem[] = [];
-  const lineOfId = new Map<string, number>();
-  for (const row of table.rows) {
-    const read = readRow(row, reading);
-    if (read === undefined) continue;
-    if (!("id" in read)) {
-      problems.push(read);
-      continue;
-    }
-    const name = reading.options.idsPerPayer === true ? `${read.from} ${textOf(read.id)}` : textOf(read.id);
-    const earlier = lineOfId.get(name);
-    if (earlier === undefined) lineOfId.set(name, row.line);
+  const shared = new SharedValues();
+  let skipped = 0;
+  let remark: string | undefined;
+  for (const row of rows) {
+    if (problems.length > PROBLEMS_MAX) break;
+    const read = "cells" in row ? readRow(row, reading) : row;
+    if (read === undefined) skipped++;
+    else if ("reason" in read) problems.push(read);
     else {
-      const reason = `${visible(read.id)} was used on line ${earlier} already; every payment needs its own id`;
-      problems.push({ line: row.line, column: positionOf(idColumn ?? "") + 1, field: idColumn, reason });
+      payments.push(shared.payment(read.payment));
+      remark ??= read.remark;
     }
-    payments.push(read);
   }
-  return { payments, problems };
+  if (idColumn !== undefined) {
+    for (const [{ id, line }, firstLine] of repeatedIds(payments).take(PROBLEMS_MAX + 1)) {
+      const reason = `${visible(id)} was used on line ${firstLine} already; every payment needs its own id`;
+      problems.push({ line, column: reading.positionOf(idColumn) + 1, field: idColumn, reason });
+    }
+  }
+  const remarks = remark === undefined ? [] : [remark];
+  if (skipped > 0 && problems.length === 0) remarks.push(`the mapping skips ${skipped} of its rows`);
+  return { payments, problems, remarks };
+}
+
+/** Reads the rows of a table whose header is sound. */
+function readBody(table: Table<Layout>, source: TableSource, options: PaymentFileOptions): PaymentFile {
+  const { found: layout, header, separator } = table;
+  const positionOf = positionsOf(header);
+  // In JSON, 1.234 always has a decimal point, whatever the other values suggest.
+  const columns = source.parts === "fields" ? [] : layout.amounts.map(positionOf);
+  const amountsIn = (row: CsvRow | LineProblem): readonly string[] =>
+    "cells" in row ? columns.map((column) => row.cells[column] ?? "") : [];
+
+  // Only an ambiguous amount such as 1.234 needs the mark of the whole file, which takes a pass of its own.
+  const given = options.mapping?.decimal;
+  let known = given !== undefined || columns.length === 0 ? { mark: given } : undefined;
+  const mark = (): DecimalMark | undefined => {
+    known ??= { mark: decimalMarkOf(Iterator.from(table.rows()).flatMap(amountsIn)) };
+    return known.mark;
+  };
+  const numbers = { mark, pointIsPlain: separator === "," };
+
+  const seen = new DecimalMarks();
+  const rows = Iterator.from(table.rows()).map((row) => {
+    for (const amount of amountsIn(row)) seen.add(amount);
+    return row;
+  });
+  const read = readRows(rows, { table, positionOf, decimal: (text) => plainDecimal(text, numbers), options });
+  const isEmpty = read.payments.length === 0 && read.problems.length === 0;
+  return {
+    format: layout.name,
+    payments: read.payments,
+    problems: isEmpty ? [lineProblem(header.line, "the file has a header and no payments")] : read.problems,
+    remarks: [
+      ...read.remarks,
+      ...((given ?? seen.agreed) === "," ? ["its amounts use a decimal comma"] : []),
+      ...(header.line > 1 && source.parts === "columns" ? [`its table begins on line ${header.line}`] : []),
+    ],
+  };
+}
+
+/** Returns the asset for a table that names no currency, or why there is none. */
+function assetFor({ line }: CsvRow, { asset, decimals }: FormatOptions): string | LineProblem {
+  const codes = [...decimals.keys()];
+  const chosen = asset ?? (codes.length === 1 ? codes[0] : undefined);
+  if (chosen !== undefined) return chosen;
+  const advice =
+    codes.length === 0
+      ? "the ledger has no asset; create one with: narses-ledger asset create CODE --decimals 2"
+      : `the ledger has several assets; choose one with --asset: ${codes.join(", ")}`;
+  return lineProblem(line, `the file names no currency, and ${advice}`);
 }
 
 export interface PaymentTable extends PaymentFile {
@@ -240,27 +306,10 @@ function readTable(source: TableSource, options: PaymentFileOptions): PaymentTab
   if (table === undefined) return { ...failed(noHeader(source, layouts)), isNone: true };
   if ("reason" in table) return failed(table);
   const foreign = foreignColumn(table);
-  if (foreign !== undefined) return failed(foreign, ...table.problems);
-  const { found: layout, header } = table;
-  const positionOf = positionsOf(header);
-  const columns = layout.amounts.map(positionOf);
-  // In JSON, 1.234 always has a decimal point, whatever the other values suggest.
-  const mark =
-    mapping?.decimal ??
-    decimalMarkOf(
-      source.parts === "fields" ? [] : table.rows.flatMap(({ cells }) => columns.map((column) => cells[column] ?? "")),
-    );
-  const { payments, problems } = readRows({ table, positionOf, mark, options });
-  const all = [...table.problems, ...problems].sort((a, b) => a.line - b.line);
-  if (payments.length === 0 && all.length === 0)
-    all.push(lineProblem(header.line, "the file has a header and no payments"));
-  const skipped = mapping?.skipRows === undefined || all.length > 0 ? 0 : table.rows.length - payments.length;
-  const remarks = [
-    ...(skipped > 0 ? [`the mapping skips ${skipped} of its rows`] : []),
-    ...(mark === "," ? ["its amounts use a decimal comma"] : []),
-    ...(header.line > 1 && source.parts === "columns" ? [`its table begins on line ${header.line}`] : []),
-  ];
-  return { format: layout.name, payments, problems: all, remarks };
+  if (foreign !== undefined) return failed(foreign);
+  if (table.found.lacksAsset !== true) return readBody(table, source, options);
+  const asset = assetFor(table.header, options);
+  return typeof asset === "string" ? readBody(table, source, { ...options, asset }) : failed(asset);
 }
 
 /** Reads a table of payments. Invalid content is reported in `problems` and never thrown. */

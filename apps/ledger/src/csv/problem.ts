@@ -12,6 +12,19 @@ export interface LineProblem {
   readonly reason: string;
 }
 
+/** A reader stops once it has found more problems than this, so that a broken file costs no more than a sound one. */
+export const PROBLEMS_MAX = 1_000;
+
+/** Counts the line feeds from the position `start` up to `end`. */
+export function lineFeedsIn(text: string, start: number, end: number): number {
+  let count = 0;
+  for (let at = start; at < end; at++) if (text.charCodeAt(at) === 0x0a) count++;
+  return count;
+}
+
+/** Returns the line that holds a position. */
+export const lineAt = (text: string, at: number): number => 1 + lineFeedsIn(text, 0, at);
+
 /** Creates a problem that concerns a whole line. */
 export const lineProblem = (line: number, reason: string): LineProblem => ({
   line,

@@ -1,26 +1,27 @@
-/**
- * Decodes the bytes of a file. A byte order mark determines the encoding. Without one, the file is read as UTF-8, or as
- * a Latin code page if all of those agree on its non-ASCII letters. Other encodings are not guessed, and the error
- * message shows the possible readings.
- */
-import { garbledIn, LATIN } from "./garbled.ts";
-import { quoted } from "./problem.ts";
+/** Turns the bytes of a file into text. The encoding is never guessed, because a wrong one changes payments silently. */
+import { lineFeedsIn, lineProblem, quoted, type LineProblem } from "./problem.ts";
 
-/** `encoding` is the name from the Encoding Standard. */
-export type FileText =
-  { readonly text: string; readonly encoding: string } | { readonly line: number; readonly problem: string };
+/** The bytes that are decoded at a time. Small pieces are cheap to collect. */
+const PIECE_BYTES = 32_768;
+/** The beginning of a file, which must show its kind and hold a table's header. */
+const START_BYTES = 1 << 20;
 
-const decode = (label: string, bytes: Uint8Array): string => new TextDecoder(label, { fatal: true }).decode(bytes);
+/** A text that is decoded on demand, because a large table would take up to twice its size in memory. */
+export interface FileText {
+  readonly start: string;
+  readonly pieces: () => IteratorObject<string, undefined>;
+  readonly whole: () => string;
+  /** False for a file from an old Mac, whose lines end in carriage returns. */
+  readonly hasLineFeeds: boolean;
+  /** The name from the Encoding Standard. */
+  readonly encoding: string;
+}
 
-/**
- * For each byte, whether all Latin code pages decode it to the same letter. This holds for ASCII, the umlauts, ß, á, é,
- * í, ó, ú, ç and a few more.
- */
-const SHARED_LETTERS: readonly boolean[] = Array.from({ length: 256 }, (_, byte) => {
-  if (byte < 0x80) return true;
-  const readings = new Set(LATIN.map((label) => new TextDecoder(label).decode(Uint8Array.of(byte))));
-  return readings.size === 1 && /\p{L}/u.test([...readings].join(""));
-});
+export interface Undecoded {
+  readonly problem: LineProblem;
+  /** Set if naming the encoding can solve the problem. */
+  readonly needsEncoding?: true;
+}
 
 /** Returns whether this machine can decode the encoding `name`. */
 export function isEncoding(name: string): boolean {
@@ -31,96 +32,78 @@ export function isEncoding(name: string): boolean {
   }
 }
 
-/** Detects UTF-16 without a byte order mark, in which every other byte of ASCII text is 0. */
-function unmarkedUtf16(bytes: Uint8Array): string | undefined {
-  const start = bytes.subarray(0, 64);
-  const zeros = [0, 1].map((parity) => start.filter((byte, i) => byte === 0 && i % 2 === parity).length) as [
-    number,
-    number,
-  ];
-  const many = start.length / 4;
-  if (start.length < 4 || (zeros[0] < many && zeros[1] < many)) return undefined;
-  return zeros[1] > zeros[0] ? "utf-16le" : "utf-16be";
-}
-
-function marked(bytes: Uint8Array): string | undefined {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf-16be";
-  return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? "utf-8" : unmarkedUtf16(bytes);
-}
-
 /** The magic numbers of new and old spreadsheet workbooks and of PDFs, which people try to import as CSV. */
 const NO_TEXT = /^(PK\x03\x04|\xd0\xcf\x11\xe0|%PDF)/;
 
-const lineAt = (text: string, at: number): number => text.slice(0, at).split("\n").length;
-const countOf = (text: string, letters: RegExp): number => text.match(letters)?.length ?? 0;
-
-/** Reports a file that is UTF-8 apart from an invalid sequence, such as a truncated or pasted character. */
-function damagedUtf8(bytes: Uint8Array): FileText | undefined {
-  const text = new TextDecoder().decode(bytes);
-  if (countOf(text, /[\u0080-\ufffc]/g) < countOf(text, /\ufffd/g)) return undefined;
-  const at = text.indexOf("\ufffd");
-  const before = quoted(text.slice(Math.max(0, at - 20), at).replace(/^.*[\r\n]/s, ""));
-  return {
-    line: lineAt(text, at),
-    problem:
-      `the file is UTF-8, but the character after ${before} is not valid UTF-8; ` +
-      "retype it, or export the file again if it is cut off there",
-  };
+function markedEncoding(start: string): string | undefined {
+  if (start.startsWith("\xff\xfe")) return "utf-16le";
+  if (start.startsWith("\xfe\xff")) return "utf-16be";
+  return start.startsWith("\xef\xbb\xbf") ? "utf-8" : undefined;
 }
 
-function unclear(bytes: Uint8Array, at: number): FileText {
-  const lineStart = bytes.lastIndexOf(0x0a, at) + 1;
-  const line = bytes.subarray(0, lineStart).filter((byte) => byte === 0x0a).length + 1;
-  const near = bytes.subarray(Math.max(lineStart, at - 12), at + 8);
-  const reading = (label: string): string =>
-    `${quoted(new TextDecoder(label).decode(near).replace(/[\r\n].*/s, ""))} in ${label}`;
-  const readings = ["windows-1252", "windows-1250", "windows-1251", "ibm866", "macintosh"].map(reading).join(", ");
-  const problem =
-    `the file is not UTF-8, and its letters depend on the encoding: ${readings}; ` +
-    "pass the right one with --encoding, or save the file as UTF-8";
-  return { line, problem };
+/** Returns the encoding in an XML declaration. A declaration that is legible as ASCII cannot be in UTF-16. */
+function declaredEncoding(start: string): string | undefined {
+  const name = /^\s*<\?xml[^>]*encoding=["']([\w.:-]+)["']/.exec(start)?.[1];
+  return name === undefined || /^utf-?16/i.test(name) ? undefined : name;
 }
 
-function decoded(bytes: Uint8Array, encoding: string | undefined): FileText {
-  const wide = marked(bytes) ?? encoding;
-  if (wide !== undefined) {
-    try {
-      return { text: decode(wide, bytes), encoding: wide };
-    } catch {
-      const expected = wide === encoding ? "was declared to be" : "begins in that encoding";
-      return {
-        line: 1,
-        problem: `the file is not ${wide.toUpperCase()} text throughout, although it ${expected}; save it as UTF-8`,
-      };
-    }
+const askForEncoding = (line: number, cause: string, examples = "windows-1252 or windows-1250"): Undecoded => ({
+  problem: lineProblem(
+    line,
+    `${cause}; name its encoding with --encoding, for example ${examples}, or save the file as UTF-8`,
+  ),
+  needsEncoding: true,
+});
+
+function* piecesOf(bytes: Uint8Array, encoding: string, fatal = true): Generator<string, undefined> {
+  const decoder = new TextDecoder(encoding, { fatal });
+  for (let at = 0; at < bytes.length; at += PIECE_BYTES)
+    yield decoder.decode(bytes.subarray(at, at + PIECE_BYTES), { stream: at + PIECE_BYTES < bytes.length });
+}
+
+/** Locates the first bytes that the encoding does not have. */
+function invalidBytes(bytes: Uint8Array, encoding: string, isMarked: boolean): Undecoded {
+  let line = 1;
+  let valid = "";
+  for (const piece of piecesOf(bytes, encoding, false)) {
+    const at = piece.indexOf("\ufffd");
+    const end = at < 0 ? piece.length : at;
+    line += lineFeedsIn(piece, 0, end);
+    valid = (valid + piece.slice(0, end)).slice(-20);
+    if (at >= 0) break;
   }
+  const before = valid.split(/[\r\n]/);
+  const cause = `the file is not ${encoding.toUpperCase()} text after ${quoted(before.at(-1) ?? "")}`;
+  if (isMarked)
+    return { problem: lineProblem(line, `${cause}, although its byte order mark says so; export the file again`) };
+  return bytes.subarray(0, 2).includes(0) ? zeroBytes() : askForEncoding(line, cause);
+}
+
+/** UTF-16 without a byte order mark can be valid UTF-8, and would be refused only for its illegible header. */
+const zeroBytes = (): Undecoded => askForEncoding(1, "the file's text begins with zero bytes", "utf-16le or utf-16be");
+
+/** Decodes a file by its byte order mark, or else by `given`, or else by its XML declaration, or else as UTF-8. */
+export function readText(bytes: Uint8Array, given?: string): FileText | Undecoded {
+  const magic = String.fromCharCode(...bytes.subarray(0, 200));
+  if (NO_TEXT.test(magic))
+    return {
+      problem: lineProblem(1, "the file is a workbook, an archive or a PDF, not text; open it and save it as CSV"),
+    };
+  const marked = markedEncoding(magic);
+  const name = marked ?? given ?? declaredEncoding(magic) ?? "utf-8";
+  if (!isEncoding(name)) return askForEncoding(1, `the file's encoding ${quoted(name)} is unknown`);
+  const { encoding } = new TextDecoder(name);
+  let hasLineFeeds = false;
   try {
-    return { text: decode("utf-8", bytes), encoding: "utf-8" };
+    for (const piece of piecesOf(bytes, encoding)) hasLineFeeds ||= piece.includes("\n");
   } catch {
-    const at = bytes.findIndex((byte) => SHARED_LETTERS[byte] !== true);
-    return at < 0
-      ? { text: decode("windows-1252", bytes), encoding: "windows-1252" }
-      : (damagedUtf8(bytes) ?? unclear(bytes, at));
+    return invalidBytes(bytes, encoding, marked !== undefined);
   }
-}
-
-/**
- * Decodes a file and drops its byte order mark. `encoding` is the user's choice, which a byte order mark overrides. By
- * default the encoding is inferred from the bytes.
- */
-export function readText(bytes: Uint8Array, encoding?: string): FileText {
-  if (NO_TEXT.test(String.fromCharCode(...bytes.subarray(0, 4))))
-    return { line: 1, problem: "the file is a workbook, an archive or a PDF, not text; open it and save it as CSV" };
-  const read = decoded(bytes, encoding);
-  const [letters, original] = ("text" in read ? garbledIn(read.text) : undefined) ?? [];
-  if (letters === undefined || original === undefined || !("text" in read)) return read;
-  const advice =
-    encoding === undefined
-      ? "correct the text, or export the file again"
-      : `the file is not ${encoding}, so do not specify that encoding`;
-  return {
-    line: lineAt(read.text, read.text.indexOf(letters)),
-    problem: `its text was decoded with the wrong encoding: ${quoted(letters)} stands for ${quoted(original)}; ${advice}`,
-  };
+  const pieces = (): Generator<string, undefined> => piecesOf(bytes, encoding);
+  const start = [...pieces().take(START_BYTES / PIECE_BYTES)].join("");
+  if (start.slice(0, 2).includes("\0"))
+    return marked === undefined
+      ? zeroBytes()
+      : { problem: lineProblem(1, "the file is UTF-32 or no text at all; save it as UTF-8") };
+  return { start, pieces, whole: () => new TextDecoder(encoding).decode(bytes), hasLineFeeds, encoding };
 }

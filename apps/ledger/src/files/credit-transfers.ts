@@ -2,26 +2,19 @@
  * Reads credit transfers in ISO 20022 pain.001, from version 3 (2009) onwards. The differences between versions, such
  * as the date element and BIC, do not affect how the ledger pays.
  */
+import { detached, SharedValues } from "../csv/compact.ts";
+import { dueOn, readDate } from "../csv/date.ts";
 import { checkPayment, type FormatOptions, type Payment } from "../csv/formats.ts";
 import { escapedId } from "../csv/id-fault.ts";
 import { idFromContent } from "../csv/mapped-layout.ts";
 import { datedMemo, oneLine, splitText } from "../csv/memo.ts";
 import type { PaymentFile } from "../csv/payment-table.ts";
-import { quoted, type LineProblem } from "../csv/problem.ts";
+import { lineProblem, PROBLEMS_MAX, quoted, type LineProblem } from "../csv/problem.ts";
 import { textOf } from "../csv/resaved.ts";
 import { Accounts, NO_ID, type Problem } from "./pain001-account.ts";
-import { readPain001, type Group, type PaymentGroup } from "./pain001-document.ts";
+import { readPain001, type Group, type Pain001Listener } from "./pain001-document.ts";
 
 export const isXml = (text: string): boolean => /^\s*<(?:[?!]|[\w.:-]+[\s>/])/.test(text);
-
-/**
- * Returns the encoding in the XML declaration. UTF-8 and UTF-16 are ignored, because they are detected from the bytes.
- */
-export function declaredEncoding(bytes: Uint8Array): string | undefined {
-  const start = String.fromCharCode(...bytes.subarray(0, 100));
-  const name = /^\s*<\?xml[^>]*encoding=["']([\w.:-]+)["']/.exec(start)?.[1];
-  return name === undefined || /^utf-?(8|16)/i.test(name) ? undefined : name;
-}
 
 const ID_LENGTH_MAX = 64;
 /** Replaces the date in an id that is derived from a repeated one. Like any given id, it is not tied to a day. */
@@ -48,37 +41,37 @@ const remittanceOf = ({ leaves }: Group, elements: readonly string[]): string =>
 interface Reading {
   readonly options: FormatOptions;
   readonly accounts: Accounts;
-  /** The ids that several payments of the file have, normalised by `textOf`. */
-  readonly repeated: ReadonlySet<string>;
   /** The counters of identical lines, now and as release 0.2 counted them. */
   readonly counts: Map<string, number>;
   readonly formerCounts: Map<string, number>;
 }
 
-function repeatedIds(transfers: readonly Group[]): ReadonlySet<string> {
-  const seen = new Set<string>();
-  const repeated = new Set<string>();
-  for (const id of transfers.map((transfer) => textOf(idOf(transfer)))) (seen.has(id) ? repeated : seen).add(id);
-  return repeated;
-}
-
-/** Gives a payment an id that is unique in its file, and the memo that tells it from the same id on another date. */
-function identified(payment: Payment, transfer: Group, date: string, { repeated, counts }: Reading): Payment {
+/** Derives an id from the content, and adds the memo that tells a payment from the same id on another date. */
+function identified(payment: Payment, transfer: Group, date: string, { counts }: Reading): Payment {
   if (payment.id === "") {
     const invoices = remittanceOf(transfer, ["Strd/RfrdDocInf/Nb"]);
     return { ...payment, id: idFromContent(payment, date, counts, invoices === "" ? [] : [textOf(invoices)]) };
   }
   const derived = idFromContent(payment, NO_DATE, counts, [textOf(payment.id), textOf(payment.reference)]);
-  const isRepeated = repeated.has(textOf(payment.id));
-  return {
-    ...payment,
-    id: isRepeated ? derived : payment.id,
-    otherId: isRepeated ? payment.id : derived,
-    ...(/^\d{4}-\d\d-\d\d$/.test(date) && { memo: datedMemo(date, payment.memo) }),
-  };
+  return { ...payment, otherId: derived, ...(date !== "" && { memo: datedMemo(date, payment.memo) }) };
 }
 
-function readTransfer(transfer: Group, group: PaymentGroup, reading: Reading): Payment | Problem {
+/** Gives the payments that share an id their derived ones, so that every id is unique in its file. */
+function separateRepeated(payments: Payment[]): void {
+  const isRepeated = new Map<string, boolean>();
+  for (const { id, otherId } of payments) {
+    if (otherId === undefined) continue;
+    const key = textOf(id);
+    isRepeated.set(key, isRepeated.has(key));
+  }
+  for (const [i, payment] of payments.entries()) {
+    const { id, otherId } = payment;
+    if (otherId !== undefined && isRepeated.get(textOf(id)) === true)
+      payments[i] = { ...payment, id: otherId, otherId: id };
+  }
+}
+
+function readTransfer(transfer: Group, group: Group, reading: Reading): Payment | Problem {
   const { leaves, line } = transfer;
   const from = reading.accounts.read(group, "Dbtr");
   const to = reading.accounts.read(transfer, "Cdtr");
@@ -114,22 +107,37 @@ function readTransfer(transfer: Group, group: PaymentGroup, reading: Reading): P
     reading.options,
   );
   if ("reason" in read) return read;
-  const payment = identified({ ...read.payment, ...text }, transfer, dateOf(group), reading);
+  const date = dateOf(group) ?? "";
+  const dated = { ...read.payment, ...text, reference: detached(text.reference), ...dueOn(date) };
+  const payment = identified(dated, transfer, date, reading);
 
   // Release 0.2 left out the codes of banks, and some of the texts.
   const reference = oneLine(remittanceOf(transfer, FORMER_TEXTS));
   const former = { ...read.payment, from: from.number, to: to.number, reference };
-  const formerId = id === "" ? idFromContent(former, dateOf(group), reading.formerCounts) : id;
+  const formerId = id === "" ? idFromContent(former, date, reading.formerCounts) : read.payment.id;
   const isReadAlike =
     from.id === from.number &&
     to.id === to.number &&
     reference === oneLine(remittanceOf(transfer, TEXTS)) &&
     (id !== "" || formerId === payment.id);
-  return isReadAlike ? payment : { ...payment, formerly: [{ ...former, id: formerId }] };
+  return isReadAlike
+    ? payment
+    : { ...payment, formerly: [{ ...former, id: formerId, reference: detached(reference) }] };
 }
 
-const dateOf = ({ leaves }: Group): string =>
-  (leaves.get("ReqdExctnDt") ?? leaves.get("ReqdExctnDt/Dt") ?? leaves.get("ReqdExctnDt/DtTm") ?? "").slice(0, 10);
+const writtenDateOf = ({ leaves }: Group): string | undefined =>
+  leaves.get("ReqdExctnDt") ?? leaves.get("ReqdExctnDt/Dt") ?? leaves.get("ReqdExctnDt/DtTm");
+
+/** A date, optionally with a time of day or a time zone. */
+const ISO_DATE = /^\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d.*|Z|[+-]\d\d:?\d\d)?$/;
+
+/** Returns the requested day as YYYY-MM-DD, or "" if the group has none, or undefined if it is invalid. */
+function dateOf(group: Group): string | undefined {
+  const written = writtenDateOf(group);
+  if (written === undefined) return "";
+  const day = written.slice(0, 10);
+  return ISO_DATE.test(written) && readDate(day, "YYYY-MM-DD") !== undefined ? day : undefined;
+}
 
 /** The maximum number of decimals in a control sum. */
 const SUM_DECIMALS = 17;
@@ -138,8 +146,14 @@ function exactly(text: string | undefined): bigint | undefined {
   return whole === "" ? undefined : BigInt(whole + fraction.padEnd(SUM_DECIMALS, "0"));
 }
 
+/** The number and the sum of some transfers. The sum is undefined if an amount is invalid. */
+interface Tally {
+  count: number;
+  total: bigint | undefined;
+}
+
 /** Checks the number of transactions and the control sum, which reveal payments that were lost or changed. */
-function controlProblems(group: Group, transfers: readonly Group[]): readonly LineProblem[] {
+function controlProblems(group: Group, { count: actual, total }: Tally): readonly LineProblem[] {
   const count = group.leaves.get("NbOfTxs");
   const sum = group.leaves.get("CtrlSum");
   const problems: LineProblem[] = [];
@@ -147,12 +161,10 @@ function controlProblems(group: Group, transfers: readonly Group[]): readonly Li
     const reason = `${what}: payments were lost, added or changed; export the file again`;
     problems.push({ line: group.line, column: undefined, field, reason });
   };
-  if (count !== undefined && Number(count) !== transfers.length)
-    wrong("NbOfTxs", `says ${quoted(count)} payments, but there are ${transfers.length}`);
-  const amounts = transfers.map(({ leaves }) => exactly(leaves.get("Amt/InstdAmt") ?? leaves.get("Amt/EqvtAmt/Amt")));
+  if (count !== undefined && Number(count) !== actual)
+    wrong("NbOfTxs", `says ${quoted(count)} payments, but there are ${actual}`);
   // An invalid amount is reported separately.
-  if (sum === undefined || amounts.includes(undefined)) return problems;
-  const total = amounts.reduce<bigint>((all, amount) => all + (amount ?? 0n), 0n);
+  if (sum === undefined || total === undefined) return problems;
   const digits = total.toString().padStart(SUM_DECIMALS + 1, "0");
   const shown = withoutZeros(`${digits.slice(0, -SUM_DECIMALS)}.${digits.slice(-SUM_DECIMALS)}`);
   if (exactly(sum) !== total) wrong("CtrlSum", `says ${quoted(sum)}, but the amounts add up to ${shown}`);
@@ -167,60 +179,84 @@ const locatedProblem = (line: number, nth: number, { field, reason }: Problem): 
   reason,
 });
 
+/** Checks the values of a PmtInf that apply to all of its transfers. */
+function groupProblems(group: Group): readonly LineProblem[] {
+  const problems: LineProblem[] = [];
+  const wrong = (field: string, reason: string): void => {
+    problems.push({ line: group.line, column: undefined, field, reason });
+  };
+  const method = group.leaves.get("PmtMtd") ?? "TRF";
+  // TRA is a transfer for which the payer also wants an advice.
+  if (method !== "TRF" && method !== "TRA")
+    wrong("PmtMtd", `is ${quoted(method)}; only transfers (TRF or TRA) can be paid here`);
+  if (dateOf(group) === undefined) {
+    const written = writtenDateOf(group) ?? "";
+    const fault = ISO_DATE.test(written) ? ", but there is no such day" : "; write the date as YYYY-MM-DD";
+    wrong("ReqdExctnDt", `is ${quoted(written)}${fault}`);
+  }
+  return problems;
+}
+
+/** Turns the transfers into payments while the message is parsed. */
+class Collector implements Pain001Listener {
+  readonly payments: Payment[] = [];
+  readonly problems: LineProblem[] = [];
+  readonly all: Tally = { count: 0, total: 0n };
+  /** The groups that have values below a transfer, by their position. */
+  readonly lateGroups: Map<number, Group>;
+  readonly #reading: Reading;
+  readonly #shared = new SharedValues();
+  #ofGroup: Tally = { count: 0, total: 0n };
+  #groups = 0;
+
+  constructor(options: FormatOptions, lateGroups: Map<number, Group> = new Map()) {
+    this.lateGroups = lateGroups;
+    this.#reading = { options, accounts: new Accounts(), counts: new Map(), formerCounts: new Map() };
+  }
+
+  transfer(transfer: Group, group: Group): void {
+    const amount = exactly(transfer.leaves.get("Amt/InstdAmt") ?? transfer.leaves.get("Amt/EqvtAmt/Amt"));
+    for (const tally of [this.all, this.#ofGroup]) {
+      tally.count++;
+      tally.total = amount === undefined || tally.total === undefined ? undefined : tally.total + amount;
+    }
+    // The parser goes on, because a late value of the group may still solve these problems.
+    if (this.problems.length > PROBLEMS_MAX) return;
+    const read = readTransfer(transfer, this.lateGroups.get(this.#groups) ?? group, this.#reading);
+    if ("id" in read) this.payments.push(this.#shared.payment(read));
+    else this.problems.push(locatedProblem(transfer.line, this.all.count, read));
+  }
+
+  group(group: Group, hasLateValues: boolean): void {
+    if (hasLateValues) this.lateGroups.set(this.#groups, group);
+    if (this.problems.length <= PROBLEMS_MAX)
+      this.problems.push(...controlProblems(group, this.#ofGroup), ...groupProblems(group));
+    this.#groups++;
+    this.#ofGroup = { count: 0, total: 0n };
+  }
+}
+
 /** Reads a pain.001 file. Invalid content is reported in `problems` and never thrown. */
 export function readCreditTransfers(text: string, options: FormatOptions): PaymentFile {
-  const document = readPain001(text);
-  if ("reason" in document) return { format: "pain.001", payments: [], problems: [document] };
-  const { header, groups } = document;
-  const payments: Payment[] = [];
-  const transfers = groups.flatMap((group) => group.transfers);
-  const problems: LineProblem[] = [...controlProblems(header, transfers)];
-  const reading: Reading = {
-    options,
-    accounts: new Accounts(),
-    repeated: repeatedIds(transfers),
-    counts: new Map(),
-    formerCounts: new Map(),
-  };
-  let nth = 0;
-  for (const group of groups) {
-    problems.push(...controlProblems(group, group.transfers));
-    const method = group.leaves.get("PmtMtd") ?? "TRF";
-    // TRA is a transfer for which the payer also wants an advice.
-    if (method !== "TRF" && method !== "TRA")
-      problems.push({
-        line: group.line,
-        column: undefined,
-        field: "PmtMtd",
-        reason: `is ${quoted(method)}; only transfers (TRF or TRA) can be paid here`,
-      });
-    for (const transfer of group.transfers) {
-      nth++;
-      const read = readTransfer(transfer, group, reading);
-      if ("id" in read) payments.push(read);
-      else problems.push(locatedProblem(transfer.line, nth, read));
-    }
+  let collector = new Collector(options);
+  const header = readPain001(text, collector);
+  if ("reason" in header) return { format: "pain.001", payments: [], problems: [header] };
+  // A payer or date below its transfers was unknown when they were read, so such a file is read again.
+  if (collector.lateGroups.size > 0) {
+    collector = new Collector(options, collector.lateGroups);
+    readPain001(text, collector);
   }
-  if (nth === 0 && problems.length === 0)
-    problems.push({ line: header.line, column: undefined, field: undefined, reason: "the file has no payments" });
-  const dates = [...new Set(groups.map(dateOf).filter((date) => date !== ""))].sort();
-  const remarks =
-    dates.length === 0
-      ? []
-      : [
-          `it asks for execution on ${dates
-            .slice(0, 3)
-            .map((date) => quoted(date))
-            .join(", ")}; the ledger pays at once`,
-        ];
+  const { payments, all } = collector;
+  separateRepeated(payments);
+  const problems = [...controlProblems(header, all), ...collector.problems];
+  if (all.count === 0 && problems.length === 0) problems.push(lineProblem(header.line, "the file has no payments"));
   const messageId = header.leaves.get("MsgId") ?? NO_ID;
   const createdMs = Date.parse((header.leaves.get("CreDtTm") ?? "").replace(/T[\d:.]+$/, "$&Z"));
   return {
     format: "pain.001",
     payments,
-    problems: problems.sort((a, b) => a.line - b.line),
-    remarks,
-    ...(messageId !== NO_ID && { messageId }),
+    problems,
+    ...(messageId !== NO_ID && { messageId: detached(messageId) }),
     ...(!Number.isNaN(createdMs) && { createdMs }),
   };
 }

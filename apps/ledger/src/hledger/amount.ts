@@ -2,6 +2,7 @@
  * Parses the part of a posting that follows the account: an amount with its commodity on either side, and an optional
  * balance assertion.
  */
+import { AMOUNT_TEXT_MAX } from "../amount.ts";
 import type { DecimalMark, PlainDecimal } from "../csv/number.ts";
 import { quoted } from "../csv/problem.ts";
 
@@ -51,7 +52,9 @@ export function readAmount(text: string): WrittenAmount | undefined {
 
 /** Returns an amount that ended up in an account's name, because a single space or tab does not separate the two. */
 export function amountIn(account: string): string | undefined {
-  const ends = [...account.matchAll(/\s/g)].map(({ index }) => account.slice(index + 1));
+  // Each space begins another attempt, so only the end of a long name is searched.
+  const tail = account.slice(-2 * AMOUNT_TEXT_MAX);
+  const ends = [...tail.matchAll(/\s/g)].map(({ index }) => tail.slice(index + 1));
   return ends.find((end) => {
     const { negative = false, commodity = "", digits = "" } = readAmount(end) ?? {};
     return negative || (digits !== "" && commodity !== "") || /\d[.,]\d/.test(digits);

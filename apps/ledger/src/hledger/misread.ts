@@ -5,7 +5,7 @@
  */
 import type { DecimalMark } from "../csv/number.ts";
 import { marksOf, type Amount } from "./amount.ts";
-import type { ParsedJournal } from "./parse.ts";
+import type { ParsedJournal, Transaction } from "./parse.ts";
 import { assetOf } from "./resolve.ts";
 
 function misread(amount: Amount, defaultCommodity: string, mark: DecimalMark | undefined): Amount {
@@ -22,15 +22,17 @@ export function* misreadings(journal: ParsedJournal, decimals: ReadonlyMap<strin
   const directives = { ...journal.directives, commodities: new Set<string>() };
   for (const asset of known.length > 0 ? known : [""]) {
     for (const mark of marks.size > 1 ? [undefined, ...marks] : [undefined]) {
-      const transactions = journal.transactions.map((transaction) => ({
+      const misreadOne = (transaction: Transaction): Transaction => ({
         ...transaction,
         postings: transaction.postings.map(({ amount, ...posting }) => ({
           ...posting,
           // That release also merged a sign such as $ with its code.
           amount: amount && misread({ ...amount, commodity: assetOf(amount.commodity, decimals) }, asset, mark),
         })),
-      }));
-      yield { ...journal, directives, transactions };
+      });
+      const entries: ParsedJournal["entries"] = () =>
+        journal.entries().map((entry) => ("reason" in entry ? entry : misreadOne(entry)));
+      yield { ...journal, directives, entries };
     }
   }
 }

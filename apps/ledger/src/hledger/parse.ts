@@ -3,8 +3,8 @@
  * Unsupported syntax that would change the meaning is reported with its line. Syntax that only affects reports is
  * ignored.
  */
-import { CELL_LENGTH_MAX } from "../csv/parse.ts";
-import { lineProblem, quoted, type LineProblem } from "../csv/problem.ts";
+import { CELL_LENGTH_MAX, CSV_ROWS_MAX } from "../csv/parse.ts";
+import { lineProblem, PROBLEMS_MAX, quoted, type LineProblem } from "../csv/problem.ts";
 import { amountIn, readPosted, type PostedAmount } from "./amount.ts";
 import { datesIn, journalDate } from "./date.ts";
 import { Directives, symbolOf } from "./directives.ts";
@@ -26,9 +26,11 @@ export interface Transaction {
 }
 
 export interface ParsedJournal {
-  readonly transactions: readonly Transaction[];
+  /** Reads the transactions and the problems in order. None is kept, so each call reads the text again. */
+  readonly entries: () => IteratorObject<Transaction | LineProblem, undefined>;
   readonly directives: Pick<Directives, "commodities" | "defaults" | "marks">;
-  readonly problems: readonly LineProblem[];
+  /** False if no posting asserts a balance. */
+  readonly mayAssert: boolean;
   /** Notes about skipped content that the user may have wanted imported. */
   readonly remarks: readonly string[];
 }
@@ -73,14 +75,22 @@ type IndentedReader = (text: string, line: number) => void;
 const skip: IndentedReader = () => undefined;
 
 class Reader {
-  readonly transactions: Transaction[] = [];
-  readonly problems: LineProblem[] = [];
+  /** The transactions that have ended and the problems, until the caller takes them. */
+  readonly entries: (Transaction | LineProblem)[] = [];
   readonly directives = new Directives();
   /** The number of periodic and automatic posting rules. They are skipped, as hledger does by default. */
   rules = 0;
+  mayAssert = false;
+  readonly #skipsTransactions: boolean;
   #isComment = false;
+  /** The transaction whose postings are being read, unless it is invalid. */
+  #open: Transaction | undefined;
   /** Reads the indented lines of the current entry. A blank line and any line that is not indented end the entry. */
   #indented: IndentedReader | undefined;
+
+  constructor({ skipsTransactions }: { readonly skipsTransactions: boolean }) {
+    this.#skipsTransactions = skipsTransactions;
+  }
 
   line(text: string, line: number): void {
     if (text.length > CELL_LENGTH_MAX) this.#refuse(line, `is longer than ${CELL_LENGTH_MAX} characters`);
@@ -90,7 +100,7 @@ class Reader {
   }
 
   #refuse(line: number, reason: string): void {
-    this.problems.push(lineProblem(line, reason));
+    this.entries.push(lineProblem(line, reason));
   }
 
   #commented(text: string, line: number): void {
@@ -108,11 +118,17 @@ class Reader {
     );
   };
 
+  readonly #skim: IndentedReader = (text) => {
+    this.mayAssert ||= text.includes("=");
+  };
+
   /** Reads a line that is not indented, and returns the reader for the indented lines below it. */
   #begin(text: string, line: number): IndentedReader | undefined {
+    if (this.#open !== undefined) this.entries.push(this.#open);
+    this.#open = undefined;
     if (text === "comment") this.#isComment = true;
     if (this.#isComment || /^(?:[;#*]|$)/.test(text)) return undefined;
-    if (/^\d/.test(text)) return this.#transaction(text, line);
+    if (/^\d/.test(text)) return this.#skipsTransactions ? this.#skim : this.#transaction(text, line);
     if (!/^[~=]/.test(text)) return this.#directive(withoutComment(text), line);
     this.rules++;
     return skip;
@@ -141,7 +157,7 @@ class Reader {
         `${quoted(date === "" ? text : date)} is not a valid date; ` +
           "a transaction must begin with a date such as 2026-01-31",
       );
-    else this.transactions.push(transaction);
+    else this.#open = transaction;
     // The postings are read even if the date is invalid, so that their problems are reported too.
     return (below, at) => {
       const reason = below.startsWith(";")
@@ -150,12 +166,13 @@ class Reader {
       if (reason === undefined) return;
       this.#refuse(at, reason);
       // The transaction is dropped, because it cannot be checked without this posting.
-      if (this.transactions.at(-1) === transaction) this.transactions.pop();
+      this.#open = undefined;
     };
   }
 
   /** Adds a posting to the transaction. Returns the reason if it is invalid. */
   #posting(transaction: Transaction, text: string, line: number): string | undefined {
+    if (transaction.postings.length >= CSV_ROWS_MAX) return `the transaction has more than ${CSV_ROWS_MAX} postings`;
     const { name = "", amounts = "", comment = "" } = POSTING.exec(text)?.groups ?? {};
     const account = name.replace(/\s/g, " ");
     const wrongName = nameProblem(account, amounts.trim() !== "");
@@ -181,12 +198,33 @@ class Reader {
   }
 }
 
-export function parseJournal(text: string): ParsedJournal {
-  const reader = new Reader();
+function* entriesOf(text: string, reader: Reader): Generator<Transaction | LineProblem, undefined> {
   // A carriage return alone ends a line only in files from old Macs, which have no line feeds.
-  const lines = text.split(text.includes("\n") ? /\r?\n/ : "\r");
-  for (const [i, line] of lines.entries()) reader.line(line, i + 1);
-  const { transactions, directives, problems, rules } = reader;
+  const lineEnd = text.includes("\n") ? "\n" : "\r";
+  let line = 1;
+  for (let start = 0; start < text.length; line++) {
+    const found = text[start] === lineEnd ? start : text.indexOf(lineEnd, start);
+    const end = found < 0 ? text.length : found;
+    // Every empty line after the first has no effect.
+    if (end > start || text[start - 2] !== lineEnd)
+      reader.line(text.slice(start, end > start && text[end - 1] === "\r" ? end - 1 : end), line);
+    start = end + 1;
+    if (reader.entries.length > 0) yield* reader.entries.splice(0);
+  }
+  reader.line("", line);
+  yield* reader.entries;
+}
+
+/** Reads the directives first, because a commodity that is declared anywhere affects every transaction. */
+export function parseJournal(text: string): ParsedJournal {
+  const reader = new Reader({ skipsTransactions: true });
+  entriesOf(text, reader).drop(PROBLEMS_MAX).next();
+  const { directives, rules, mayAssert } = reader;
   const remark = `its ${rules} rules for periodic or automatic postings are skipped, as hledger does by default`;
-  return { transactions, directives, problems, remarks: rules === 0 ? [] : [remark] };
+  return {
+    entries: () => entriesOf(text, new Reader({ skipsTransactions: false })),
+    directives,
+    mayAssert,
+    remarks: rules === 0 ? [] : [remark],
+  };
 }

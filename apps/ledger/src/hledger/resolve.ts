@@ -75,6 +75,7 @@ export class Resolver {
   }
 
   #account({ account, line }: Posting): string {
+    if (this.#names.get(account) === account) return account;
     const id = idOf(account);
     const fault = idFault(id);
     if (fault !== undefined)

@@ -18,7 +18,7 @@ const SAMPLES: Readonly<Record<string, string>> = {
   other: "OTHER-PARTY",
   from: "WHO-PAYS",
   to: "WHO-IS-PAID",
-  asset: "EUR",
+  asset: "CURRENCY",
 };
 
 /** Accepts every asset with the maximum number of decimals, because only the ledger knows the real ones. */
@@ -38,9 +38,7 @@ function rowsOf(bytes: Uint8Array, mapping: Readonly<Record<string, unknown>>): 
     return [field, open ? { value: SAMPLES[field] } : value];
   });
   const read = readMapping(JSON.stringify(Object.fromEntries(filled)));
-  return "mapping" in read
-    ? readPaymentFile(bytes, { asset: "", decimals: new AnyAsset(), mapping: read.mapping })
-    : undefined;
+  return "mapping" in read ? readPaymentFile(bytes, { decimals: new AnyAsset(), mapping: read.mapping }) : undefined;
 }
 
 export interface GuessOptions {
@@ -76,6 +74,7 @@ export function proposeMapping({ output }: CommandContext, { file, bytes, map, e
     .slice(0, ROWS_SHOWN)
     .map((payment) => Object.fromEntries(PARTS.map((part) => [part, payment[part]])));
   const problems = (read?.problems ?? []).slice(0, ROWS_SHOWN).map((problem) => formatProblem(file, problem));
+  const unreadable = `${read?.hasMoreProblems === true ? "more than " : ""}${count(read?.problems.length ?? 0)}`;
   const shown = table(
     PARTS.map((title) => ({ title, right: title === "amount" })),
     rows.map((row) => PARTS.map((part) => visible(String(row[part])))),
@@ -94,9 +93,7 @@ export function proposeMapping({ output }: CommandContext, { file, bytes, map, e
     ...(rows.length === 0
       ? []
       : ["", `the first ${rows.length} of ${count(read?.payments.length ?? 0)} payments:`, shown]),
-    ...(problems.length === 0
-      ? []
-      : ["", `${count(read?.problems.length ?? 0)} lines cannot be read with this mapping:`, ...problems]),
+    ...(problems.length === 0 ? [] : ["", `${unreadable} lines cannot be read with this mapping:`, ...problems]),
     "",
     `next, run: narses-ledger import ${visible(file)} --map ${visible(map)} --dry-run`,
   ];
