@@ -2,8 +2,8 @@ import { NarsesError } from "narses";
 import { describe, expect, it } from "vitest";
 import { readPaymentFile } from "../src/files/payment-file.ts";
 import { runImport } from "../src/import/importer.ts";
-import { batchIdOf, planImport, type ImportPlan } from "../src/import/plan.ts";
-import { pipeline } from "../src/import/pipeline.ts";
+import { planImport, type ImportPlan } from "../src/import/plan.ts";
+import { pipeline } from "../src/client/pipeline.ts";
 import { openBench } from "./bench-ledger.ts";
 import { fakeLedgerClient } from "./fake-client.ts";
 
@@ -13,7 +13,7 @@ function planOf(lines: readonly string[], opening: string | undefined = "100.00"
   const bytes = Buffer.from(`${[HEADER, ...lines].join("\n")}\n`);
   const file = readPaymentFile(bytes, { asset: "EUR", decimals: new Map([["EUR", 2]]) });
   expect(file.problems).toEqual([]);
-  return planImport(file, { opening, batchId: batchIdOf(bytes) });
+  return planImport(file, { opening, batchId: "run" });
 }
 
 const LINES = ["1,10,YZ,500,40.00,HH", "2,10,ST,600,25.50,", "3,11,YZ,500,0.01,LO"];
@@ -139,13 +139,6 @@ describe("an import", () => {
       },
     });
     expect(await runImport(ledger, planOf(LINES))).toMatchObject({ applied: 3 });
-  });
-});
-
-describe("the batch id", () => {
-  it("depends on the file's content", () => {
-    expect(batchIdOf(Buffer.from("a"))).toBe(batchIdOf(Buffer.from("a")));
-    expect(batchIdOf(Buffer.from("a"))).not.toBe(batchIdOf(Buffer.from("b")));
   });
 });
 

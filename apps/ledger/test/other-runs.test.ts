@@ -1,8 +1,8 @@
 /** Imports corrected exports and other ordinary files into a strict ledger on a bench. */
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { payFile, prepareFile, type FileOptions } from "../src/import/file.ts";
+import type { FileOptions } from "../src/import/file.ts";
 import { applied, type LedgerOnABench } from "./bench-ledger.ts";
-import { fakeConnection } from "./fake-client.ts";
+import { importOn, outcomesOf } from "./fake-client.ts";
 import { DAY_MS } from "./four-parties.ts";
 import { foundManaged } from "./managed-parties.ts";
 import { pain001 } from "./pain001-file.ts";
@@ -15,13 +15,9 @@ function open(rules: number): LedgerOnABench {
   return bench;
 }
 
-async function pay(bench: LedgerOnABench, text: string, flags: Partial<FileOptions> = {}) {
-  const connection = fakeConnection(bench, "d");
-  const options = { name: "file", asset: "EUR", signal: new AbortController().signal, ...flags };
-  return (await payFile(connection.ledger, await prepareFile(connection, Buffer.from(text), options))).rows;
-}
-const outcomes = async (...args: Parameters<typeof pay>) =>
-  (await pay(...args)).map(({ status, code }) => code ?? status);
+const pay = (bench: LedgerOnABench, text: string, flags: Partial<FileOptions> = {}) =>
+  importOn(bench, "d", text, flags);
+const outcomes = async (...args: Parameters<typeof pay>) => outcomesOf(await pay(...args));
 const dayOf = (days = 0) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
 const table = (...rows: readonly string[]) => ["id,from,to,amount,asset", ...rows].join("\n");
 
@@ -38,7 +34,14 @@ const wages = (run: string, payee: string, date = dayOf(), [first, second] = ["S
     dayOf(),
   );
 
-describe.each([5, 6])("under rules %i", (rules) => {
+/** Adds a third salary, which is requested for another day. */
+function withLater(file: string, date: string): string {
+  const [group = ""] =
+    /<PmtInf>.*<\/PmtInf>/s.exec(pain001("d:1", [{ id: "S3", to: "c:1", amount: "1.00" }], date)) ?? [];
+  return file.replace("<NbOfTxs>2", "<NbOfTxs>3").replace("</CstmrCdtTrfInitn>", `${group}$&`);
+}
+
+describe.each([6, 7])("under rules %i", (rules) => {
   test.each([
     ["with ids", ["S1", "S2"]],
     ["without ids", ["NOTPROVIDED", "NOTPROVIDED"]],
@@ -121,11 +124,63 @@ describe.each([5, 6])("under rules %i", (rules) => {
     expect(await outcomes(bench, wages("1", "b:1"), { batchId: "february" })).toEqual(["paid", "paid"]);
   });
 
-  test("the results say that an order was paid before its requested date", async () => {
-    expect(await pay(open(rules), wages("A", "b:1", dayOf(3)))).toMatchObject([
-      { status: "paid", code: "PAID_EARLY" },
-      { status: "paid", code: "PAID_EARLY" },
-    ]);
+  test.each([3, 40])(
+    "a row that is due in %i days waits, and the same import pays it once on its day",
+    async (days) => {
+      const bench = open(rules);
+      const later = dayOf(days);
+      const file = withLater(wages("A", "b:1"), later);
+      const secondExport = file.replace("<MsgId>A", "<MsgId>B");
+      expect(await pay(bench, file)).toMatchObject([
+        { status: "paid" },
+        { status: "paid" },
+        { status: "unpaid", code: "NOT_DUE", due: later },
+      ]);
+      await expect(pay(bench, secondExport)).rejects.toMatchObject({ code: "RUN_REPEATED" });
+      bench.advance((days - 2) * DAY_MS);
+      expect(await outcomes(bench, file)).toEqual(["replayed", "replayed", "NOT_DUE"]);
+      bench.advance(3 * DAY_MS);
+      expect(await outcomes(bench, file)).toEqual(["replayed", "replayed", "paid"]);
+      bench.advance(15 * DAY_MS);
+      expect(await outcomes(bench, secondExport)).toEqual(Array(3).fill("PAID_BY_OTHER_RUN"));
+      expect(bench.balance("d:1", "EUR")).toBe("87.00");
+    },
+  );
+
+  test("a file that waits as a whole is announced, so its second export is refused", async () => {
+    const bench = open(rules);
+    expect(await outcomes(bench, wages("A", "b:1", dayOf(30)))).toEqual(["NOT_DUE", "NOT_DUE"]);
+    await expect(pay(bench, wages("B", "b:1", dayOf(30)))).rejects.toMatchObject({ code: "RUN_REPEATED" });
+  });
+
+  test("an export from the later day does not pay again what was paid long before it", async () => {
+    const bench = open(rules);
+    const [first, later] = [dayOf(), dayOf(40)];
+    await pay(bench, withLater(wages("A", "b:1"), later));
+    bench.advance(41 * DAY_MS);
+    const file = withLater(wages("B", "b:1", first), later);
+    expect(await outcomes(bench, file)).toEqual(["RUN_REPEATED", "RUN_REPEATED", "paid"]);
+    expect(await outcomes(bench, file, { repeat: true })).toEqual(["paid", "paid", "replayed"]);
+  });
+
+  test("a row that an older importer paid early is replayed, also by an export from its day", async () => {
+    const bench = open(rules);
+    const date = dayOf(40);
+    const order = { type: "transfer", from: "d:1", to: "a:1", asset: "EUR", amount: "5.00" };
+    applied(bench.apply("d", { ...order, memo: `Requested for ${date}.`, idempotencyKey: "import-run:A:S1" }));
+    expect(await outcomes(bench, wages("A", "b:1", date), { reportOnly: true })).toEqual(["replayed", "NOT_DUE"]);
+    bench.advance(41 * DAY_MS);
+    expect(await outcomes(bench, wages("B", "b:1", date))).toEqual(["PAID_BY_OTHER_RUN", "paid"]);
+  });
+
+  test.each([
+    ["Pacific/Kiritimati", "paid"],
+    ["America/Los_Angeles", "NOT_DUE"],
+  ])("the importer's calendar in %s decides whether a row is due", async (zone, outcome) => {
+    const bench = open(rules);
+    vi.spyOn(Temporal.Now, "timeZoneId").mockReturnValue(zone);
+    // The bench begins at 22:13 UTC.
+    expect(await outcomes(bench, wages("A", "b:1", dayOf(1)))).toEqual([outcome, outcome]);
   });
 
   test.each(["Зарплата", "給与", "𠜎", "a b"])(
@@ -154,10 +209,10 @@ describe.each([5, 6])("under rules %i", (rules) => {
   });
 });
 
-test("a corrected export is recognised across the upgrade to rules 6", async () => {
-  const bench = open(5);
+test("a corrected export is recognised across the upgrade to rules 7", async () => {
+  const bench = open(6);
   await pay(bench, wages("A", "b:gone"));
-  bench.upgrade(6);
+  bench.upgrade(7);
   expect(await outcomes(bench, wages("B", "b:1"))).toEqual(["PAID_BY_OTHER_RUN", "paid"]);
 });
 

@@ -20,7 +20,7 @@ test("no order of a year is paid twice, or left unpaid in silence", { timeout: 1
     await as("d", `account create ${id}`);
     await as("a", `issue ${id} ${FUNDS / 100} EUR`);
   }
-  const year = new YearOfFiles({ connected: (use) => connectedAs("d", use), beginMonth, marksRows: () => true }, 9);
+  const year = new YearOfFiles({ connected: (use) => connectedAs("d", use), beginMonth }, 9);
   await year.play();
   expect(Object.keys(year.seen)).toHaveLength(7);
 });

@@ -1,4 +1,4 @@
-/** Plays a year of files on a bench, under rules 5, under rules 6, and across the upgrade between them. */
+/** Plays a year of files on a bench, under rules 6, under rules 7, and across the upgrade between them. */
 import { afterEach, expect, test, vi } from "vitest";
 import { createLedger } from "../src/state-machine/machine.ts";
 import { applied, GENESIS, hasher, LedgerOnABench, publicKeyOf } from "./bench-ledger.ts";
@@ -19,7 +19,7 @@ const parties = [
 ];
 
 async function play(seed: number, rules: number, changeKey: (bench: LedgerOnABench, month: number) => string) {
-  const genesis = { ...GENESIS, ledger: rules, strict: true, accounts, ...(rules === 6 && { parties }) };
+  const genesis = { ...GENESIS, ledger: rules, strict: true, accounts, ...(rules === 7 && { parties }) };
   const bench = new LedgerOnABench(genesis, createLedger(hasher));
   vi.spyOn(Date, "now").mockImplementation(() => bench.time);
   let key = "bank";
@@ -27,10 +27,7 @@ async function play(seed: number, rules: number, changeKey: (bench: LedgerOnABen
     bench.advance(30 * DAY_MS);
     key = changeKey(bench, month);
   };
-  const year = new YearOfFiles(
-    { connected: (use) => use(fakeConnection(bench, key)), beginMonth, marksRows: () => bench.version >= 6 },
-    seed,
-  );
+  const year = new YearOfFiles({ connected: (use) => use(fakeConnection(bench, key)), beginMonth }, seed);
   await year.play();
   expect(Object.keys(year.seen).sort()).toEqual([
     "IDEMPOTENCY_CONFLICT",
@@ -51,17 +48,17 @@ function moveAccounts(bench: LedgerOnABench, month: number): string {
 
 const SEEDS = Array.from({ length: process.env["NARSES_E2E"] === "full" ? 20 : 2 }, (_, i) => i + 1);
 
-test.each(SEEDS)("a year under rules 5 agrees with the model (seed %i)", (seed) => play(seed, 5, moveAccounts));
+test.each(SEEDS)("a year under rules 6 agrees with the model (seed %i)", (seed) => play(seed, 6, moveAccounts));
 
-test.each(SEEDS)("a year agrees with the model although rules 6 begin in it (seed %i)", (seed) =>
-  play(1_000 + seed, 5, (bench, month) => {
-    if (month === 5) bench.upgrade(6);
+test.each(SEEDS)("a year agrees with the model although rules 7 begin in it (seed %i)", (seed) =>
+  play(1_000 + seed, 6, (bench, month) => {
+    if (month === 5) bench.upgrade(7);
     return moveAccounts(bench, month);
   }),
 );
 
 test.each(SEEDS)("a year agrees with the model although a manager changes the key each month (seed %i)", (seed) =>
-  play(2_000 + seed, 6, (bench, month) => {
+  play(2_000 + seed, 7, (bench, month) => {
     const remove = publicKeyOf(month === 0 ? "bank" : `new ${month - 1}`);
     applied(bench.apply("manager d", { type: "keys.change", add: consentOf(`new ${month}`, "d"), remove }));
     return `new ${month}`;

@@ -1,12 +1,12 @@
-/** Rules 5 on a bench, which keeps no blocks: orders, runs, grants of IBANs and stale plans. */
+/** A strict ledger on a bench, which keeps no blocks: orders, runs, grants of IBANs and stale plans. */
 import { expect, test } from "vitest";
 import { requireRun } from "../src/import/announce.ts";
-import { payFile, prepareFile, type FileOptions } from "../src/import/file.ts";
-import { BY_CONTENT } from "../src/import/plan.ts";
+import type { FileOptions } from "../src/import/file.ts";
 import { resultsCsv } from "../src/import/results.ts";
 import { grantsProblem } from "../src/state-machine/names.ts";
+import { RULES } from "../src/state-machine/rules.ts";
 import { applied, GENESIS, LedgerOnABench, publicKeyOf, refused } from "./bench-ledger.ts";
-import { fakeConnection } from "./fake-client.ts";
+import { importOn, outcomesOf } from "./fake-client.ts";
 import { approve, DAY_MS, found, passes } from "./four-parties.ts";
 import { iban, pain001 } from "./pain001-file.ts";
 import { FUNDS, PAYEES, PAYERS } from "./year-of-files.ts";
@@ -14,19 +14,15 @@ import { FUNDS, PAYEES, PAYERS } from "./year-of-files.ts";
 const opening = [{ asset: "EUR", amount: String(FUNDS / 100) }];
 const STRICT = {
   ...GENESIS,
-  ledger: 5,
-  strict: true,
+  ledger: RULES,
   accounts: [
     ...PAYERS.map((id) => ({ id, owner: publicKeyOf("bank"), opening })),
     ...PAYEES.map((id) => ({ id, owner: publicKeyOf("bob") })),
   ],
 };
 
-async function pay(bench: LedgerOnABench, text: string, flags: Partial<FileOptions> = {}, who = "bank") {
-  const connection = fakeConnection(bench, who);
-  const options = { name: "file", asset: "EUR", signal: new AbortController().signal, ...flags };
-  return (await payFile(connection.ledger, await prepareFile(connection, Buffer.from(text), options))).rows;
-}
+const pay = (bench: LedgerOnABench, text: string, flags: Partial<FileOptions> = {}, who = "bank") =>
+  importOn(bench, who, text, flags);
 const table = (...rows: readonly string[]) => ["id,from,to,amount,asset,reference", ...rows].join("\n");
 const wages = (run: string, id = "E1") => pain001("d:1", [{ id, to: "b:1", amount: "5.00" }], "2023-11-14", run);
 const PAID = [{ status: "paid" }];
@@ -35,8 +31,66 @@ test("a table needs a run, and not even the issuer's file creates money unasked"
   const bench = new LedgerOnABench(STRICT);
   const file = table("1,d:7,b:1,5,EUR,", "2,issuance.EUR,b:1,5,EUR,");
   await expect(pay(bench, file)).rejects.toMatchObject({ code: "RUN_MISSING" });
-  expect(await pay(bench, file, { batchId: "x" })).toMatchObject([{ code: "OVERDRAFT" }, { code: "ACCOUNT_RESERVED" }]);
+  await expect(pay(bench, file, { batchId: "x" })).rejects.toThrow(/file:2: there is no account d:7.*--new-accounts/);
+  const rows = await pay(bench, file, { batchId: "x", newAccounts: "checked" });
+  expect(outcomesOf(rows)).toEqual(["OVERDRAFT", "ACCOUNT_RESERVED"]);
   expect(await pay(bench, table("1,d:8,b:1,5,EUR,"), { batchId: "x", openingBalance: "5" })).toMatchObject(PAID);
+});
+
+test.each([6, 7])("with --issue, a dated row creates its money once under any run (rules %i)", async (ledger) => {
+  const bench = new LedgerOnABench({ ...STRICT, ledger, strict: true });
+  const entry = (day: string) => `2023-11-${day} capital\n  d:1  5.00 EUR\n  issuance.EUR\n\n`;
+  const importAs = async (batchId: string, text: string, flags = {}) =>
+    outcomesOf(await pay(bench, text, { batchId, issue: true, ...flags }));
+  expect(await importAs("first", entry("01"))).toEqual(["paid"]);
+  expect(await importAs("first", entry("01"), { reportOnly: true })).toEqual(["replayed"]);
+  expect(await importAs("grown", entry("01") + entry("02"))).toEqual(["replayed", "paid"]);
+  const row = table("1,issuance.EUR,d:1,7,EUR,");
+  expect(await importAs("table", row)).toEqual(["paid"]);
+  await expect(importAs("table again", row)).rejects.toMatchObject({ code: "RUN_REPEATED" });
+  expect(bench.balance("d:1", "EUR")).toBe("1000017.00");
+});
+
+test.each(["DE23100000020000000010", "de23100000020000000010", "BANK:DE23100000020000000010"])(
+  "no option opens %s, whose check digits are wrong, but an older account of that id is paid",
+  async (id) => {
+    const bench = new LedgerOnABench({ ...STRICT, ledger: 6, strict: true });
+    const file = table(`1,d:1,${id},5,EUR,`);
+    await expect(pay(bench, file, { batchId: "x", newAccounts: "any" })).rejects.toThrow(/file:2: .*check digits/);
+    applied(bench.apply("bob", { type: "account.create", id }));
+    bench.upgrade(7);
+    expect(await pay(bench, file, { batchId: "x" })).toMatchObject(PAID);
+  },
+);
+
+test("an equal table is refused, whichever of its payers the first import has opened or told", async () => {
+  const bench = new LedgerOnABench(STRICT);
+  const rows = (payers: string, amount: number) =>
+    payers.split(" ").flatMap((name) => [..."12345678"].map((i) => `1,${name}${i},b:1,${amount},EUR,`));
+  const opening = { openingBalance: "100", newAccounts: "any" } as const;
+  await pay(bench, table(...rows("old", 1)), { batchId: "first", ...opening });
+  const dues = table(...rows("new old", 2));
+  await pay(bench, dues, { batchId: "dues", ...opening });
+  await expect(pay(bench, dues, { batchId: "again" })).rejects.toMatchObject({ code: "RUN_REPEATED" });
+  // An earlier importer told other payers about the file than today's would.
+  for (const key of [...bench.state.keys()].filter((name) => /^run-content\/new\d\/[0-9a-f]+$/.test(name))) {
+    bench.state.set(key.replace("new", "old"), bench.state.get(key));
+    bench.state.delete(key);
+  }
+  await expect(pay(bench, dues, { batchId: "again" })).rejects.toMatchObject({ code: "RUN_REPEATED" });
+  expect(bench.balance("b:1", "EUR")).toBe("40.00");
+});
+
+test.each([
+  [4, false],
+  [5, true],
+  [6, false],
+])("an import names the upgrade under rules %i (strict: %s)", async (ledger, strict) => {
+  const bench = new LedgerOnABench({ ...STRICT, ledger, ...(strict && { strict }) });
+  const refusal = { code: "RULES_OLD", message: expect.stringContaining("--upgrade") as string };
+  await expect(pay(bench, wages("A"))).rejects.toMatchObject(refusal);
+  bench.upgrade(RULES);
+  expect(await pay(bench, wages("A"))).toMatchObject(PAID);
 });
 
 test("an equal run needs a confirmation for 14 days, and new ids in the same run always do", async () => {
@@ -61,8 +115,8 @@ test("a second export can join the run of the first, whatever characters its Msg
 test.each(["Lohn Jan 2027", "100%", "%25 :", "ü ".repeat(17).trim()])(
   "the printed name of the run %s names that run again",
   (messageId) => {
-    const printed = requireRun(BY_CONTENT, messageId);
-    expect([requireRun(printed), requireRun(messageId)]).toEqual([printed, printed]);
+    const printed = requireRun(messageId);
+    expect(requireRun(printed)).toBe(printed);
   },
 );
 
@@ -113,7 +167,7 @@ test("a formula stays text in the result file", async () => {
     new LedgerOnABench(STRICT),
     pain001("d:1", [{ id: "=A1", to: "b:1", amount: "1", text: "x;@B2" }]),
   );
-  expect(resultsCsv("+C3", rows)).toContain(`"'+C3",4,"'=A1",d:1,b:1,1,EUR,"x;'@B2",paid,`);
+  expect([...resultsCsv("+C3", rows)].join("")).toContain(`"'+C3",4,"'=A1",d:1,b:1,1,EUR,"x;'@B2",paid,`);
 });
 
 const transfer = (idempotencyKey: string) => ({
@@ -126,7 +180,7 @@ const transfer = (idempotencyKey: string) => ({
 });
 
 test("after a joint decision, the older import only replays, and a conflict shows both contents", () => {
-  const bench = found();
+  const bench = found(6);
   applied(bench.apply("a", transfer("import:x:1")));
   expect(refused(bench.apply("a", { type: "strict.set" })).code).toBe("APPROVAL_NEEDED");
   expect(passes(bench, { type: "strict.set" }, "a", "b")).toBe(true);

@@ -17,8 +17,6 @@ export interface World {
   connected<T>(use: (connection: Connection) => Promise<T>): Promise<T>;
   /** Moves the clock, which `Date.now` must show. It may also change the key or prune. */
   beginMonth(month: number): Promise<void>;
-  /** Returns whether the ledger now marks a row without a date that equals a recent one, as rules 6 do. */
-  marksRows(): boolean;
 }
 
 interface Row {
@@ -105,7 +103,7 @@ export class YearOfFiles {
     const options = optionsOf(file, flags);
     return this.#world.connected(async (connection) => {
       const prepared = await prepareFile(connection, bytes, options);
-      if (killAfter === Infinity) return (await payFile(connection.ledger, prepared)).rows;
+      if (killAfter === Infinity) return [...(await payFile(connection.ledger, prepared)).rows];
       const before = (started: number) => (started < killAfter ? Promise.resolve() : Promise.reject(KILLED));
       await expect(payFile(connection.ledger, prepared, { chunk: 2, chunksInFlight: 1, before })).rejects.toBe(KILLED);
       const sent = prepared.plan.payments.slice(0, killAfter).map(({ id }) => Number(id));
@@ -140,7 +138,7 @@ export class YearOfFiles {
         hasSameContent(other, row),
     );
     this.#paid.set(nameOf(file, row.id), { ...row, file, month: this.#month });
-    return isLikeRecent && !file.isXml && this.#world.marksRows() ? "LIKE_OTHER_RUN" : "paid";
+    return isLikeRecent && !file.isXml ? "LIKE_OTHER_RUN" : "paid";
   }
 
   /** Imports the file from one or two machines at once. Only one of them may pay a row. */
@@ -165,7 +163,7 @@ export class YearOfFiles {
     return this.#world.connected(async (connection) => {
       const prepared = await prepareFile(connection, Buffer.from(this.#save(file)), optionsOf(file, { dryRun: true }));
       const rows = expectedResults(prepared, [...prepared.refused, ...(prepared.blocked ?? [])]);
-      return new Map(rows.map((row) => [Number(row.id), row.code ?? row.expected]));
+      return new Map([...rows].map((row) => [Number(row.id), row.code ?? row.expected]));
     });
   }
 

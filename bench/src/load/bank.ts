@@ -1,5 +1,5 @@
 /** Runs a strict ledger as shipped, with four replicas. Each replica and each command is a separate process. */
-import { execFile, execFileSync, spawn, type ChildProcess } from "node:child_process";
+import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -30,14 +30,13 @@ export class Bank {
     this.#program = scriptOf("ledger", variant);
   }
 
-  /** Founds the ledger with rules 6, or with its default rules if the variant's release has no such choice. */
+  /** Founds a strict ledger. A variant of release 0.7 needs the options for that. */
   static async open(variant: Variant = {}): Promise<Bank> {
     const bank = new Bank(variant);
     try {
       const port = await freePorts(2 * N);
       bank.#adminPort = port + N;
-      const help = execFileSync(process.execPath, [bank.#program, "init", "--help"], { encoding: "utf8" });
-      const rules = ["--strict", ...(help.includes("--rules ") ? ["--rules", "6"] : [])];
+      const rules = ["--strict", "--rules", "6"];
       await bank.run("init", join(bank.directory, "bank"), "--port", String(port), "--asset", "CZK:2", ...rules);
       await Promise.all(Array.from({ length: N }, (_, id) => bank.#start(id)));
       return bank;

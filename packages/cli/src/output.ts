@@ -27,6 +27,8 @@ export interface Output {
   readonly columns: number | undefined;
   /** Prints the command's result: `value` with --json, and otherwise `text`. Call it once per command. */
   result(value: unknown, text: string): void;
+  /** Like `result`, for a value with many `rows`. With --json, it prints them one by one, as the value's last field. */
+  resultWithRows(value: object, rows: Iterable<unknown>, text: string): void;
   /** Waits until stdout can take more. A command that prints without end stops when this resolves to false. */
   drained?(signal: AbortSignal): Promise<boolean>;
   /** Prints a line for the user on stderr. With --json, it prints nothing. */
@@ -53,6 +55,9 @@ export interface OutputOptions {
 
 export { toJson };
 
+/** A long result is written in pieces of about this many characters. */
+const PIECE_LENGTH = 1 << 16;
+
 /** Creates an `Output` on the given streams. It uses colours only on a terminal, and respects NO_COLOR and TERM. */
 export function createOutput({ json, stdout, stderr, env }: OutputOptions): Output {
   const plain = (env["NO_COLOR"] ?? "") !== "" || env["TERM"] === "dumb";
@@ -74,15 +79,29 @@ export function createOutput({ json, stdout, stderr, env }: OutputOptions): Outp
       await once(stdout, "drain", { signal }).catch(() => signal.throwIfAborted());
     return isOpen;
   };
+  const result: Output["result"] = (value, text) => {
+    clear();
+    stdout.write(json ? `${toJson(value)}\n` : text === "" ? "" : `${text}\n`);
+  };
   return {
     drained,
     json,
     columns: stdout.columns,
     style: styler(stdout),
     styleNote,
-    result: (value, text) => {
-      clear();
-      stdout.write(json ? `${toJson(value)}\n` : text === "" ? "" : `${text}\n`);
+    result,
+    resultWithRows: (value, rows, text) => {
+      if (!json) return result(value, text);
+      let piece = toJson({ ...value, rows: [] }).slice(0, -"]}".length);
+      let separator = "";
+      for (const row of rows) {
+        piece += separator + toJson(row);
+        separator = ",";
+        if (piece.length < PIECE_LENGTH) continue;
+        stdout.write(piece);
+        piece = "";
+      }
+      stdout.write(`${piece}]}\n`);
     },
     note: (text) => {
       clear();

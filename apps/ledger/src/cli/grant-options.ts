@@ -4,7 +4,7 @@ import { integerOption, usage, type Command } from "@narses/cli";
 import { prefix as prefixSchema, publicKey } from "../state-machine/fields.ts";
 import { ACCOUNTS_MAX, ACCOUNTS_PER_PARTY } from "../state-machine/limits.ts";
 import { grantsProblem } from "../state-machine/names.ts";
-import type { Party } from "../state-machine/operations.ts";
+import { ACCOUNT_ID_PATTERN, type Party } from "../state-machine/operations.ts";
 
 export interface GrantFlags {
   readonly grant?: readonly string[] | undefined;
@@ -17,7 +17,8 @@ export const addGrantOptions = (command: Command): Command =>
   command
     .option(
       "--grant <PARTY=PREFIX>",
-      "let only this party have accounts whose ids begin so, such as ACME: or DE??10000001; may be repeated",
+      "let only this party have accounts whose ids begin so, such as ACME: or DE??10000001; may be repeated " +
+        "(default for a new party: its name with a colon, also in capitals)",
       collect,
     )
     .option(
@@ -36,8 +37,23 @@ export function partyOf(
   return { name, keys, prefixes: [], accountsMax: ACCOUNTS_PER_PARTY, ...(manager !== undefined && { manager }) };
 }
 
-/** @throws CommandError USAGE for an unknown party, an invalid prefix, or prefixes of two parties that look alike. */
-export function withGrants(parties: readonly Party[], { grant = [], quotaAccounts }: GrantFlags): readonly Party[] {
+/** Returns the prefixes of a party that gets no others. */
+function ownPrefixesOf(name: string): readonly string[] {
+  const own = `${name}:`;
+  if (ACCOUNT_ID_PATTERN.test(own)) return [own, own.toUpperCase()];
+  const party = JSON.stringify(name);
+  throw usage(`no account id can begin with the name ${party}; choose a prefix with --grant ${party}=PREFIX`, "grant");
+}
+
+/**
+ * Adds the grants of the options. Each party in `joining` that gets none owns the ids that begin with its name.
+ * @throws CommandError USAGE for an unknown party, an invalid prefix, or prefixes of two parties that look alike.
+ */
+export function withGrants(
+  parties: readonly Party[],
+  { grant = [], quotaAccounts }: GrantFlags,
+  joining: readonly Pick<Party, "name">[],
+): readonly Party[] {
   const names = parties.map(({ name }) => name);
   const grants = grant.map((text) => {
     const at = text.lastIndexOf("=");
@@ -56,6 +72,10 @@ export function withGrants(parties: readonly Party[], { grant = [], quotaAccount
       );
     return { name, prefix };
   });
+  for (const { name } of joining) {
+    if (grants.some((given) => given.name === name)) continue;
+    grants.push(...ownPrefixesOf(name).map((prefix) => ({ name, prefix })));
+  }
   const granted = parties.map((party) => ({
     ...party,
     prefixes: [

@@ -2,13 +2,13 @@
 import { visible } from "@narses/admin";
 import { count, fields, plural, seconds, type Output } from "@narses/cli";
 import { formatForPeople, formatMinor, parseAmount, signedMinor } from "../amount.ts";
-import type { LedgerClient } from "../client/ledger-client.ts";
+import type { Reader } from "../client/reader.ts";
 import { PROBLEMS_SHOWN_MAX } from "../csv/payment-table.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import type { ImportReport } from "../import/importer.ts";
 import type { Overdraft } from "../import/overdrafts.ts";
-import { BY_CONTENT, type ImportPlan } from "../import/plan.ts";
-import { GUESSED, type RowResult } from "../import/results.ts";
+import type { ImportPlan } from "../import/plan.ts";
+import type { RowResult } from "../import/results.ts";
 
 /** What a file moves of one asset. All amounts are decimal text. */
 export interface SumLine {
@@ -57,10 +57,7 @@ export function previewOf({ accounts, paid, overdrafts }: ImportPlan, decimals: 
 }
 
 /** Returns the lines of the preview, which are none if there is nothing to report. */
-export function previewText(
-  { opens, issues, overdrafts, paidBefore }: Preview,
-  { isStrict }: ImportPlan,
-): readonly string[] {
+export function previewText({ opens, issues, overdrafts, paidBefore }: Preview): readonly string[] {
   const money = Object.entries(issues)
     .map(([asset, amount]) => `${amount} ${asset}`)
     .join(" and ");
@@ -80,49 +77,55 @@ export function previewText(
     ...(opens.length === 0
       ? []
       : [`opens ${plural(opens.length, "account")}${money === "" ? "" : ` and issues ${money}`}:`, ...shown, ...more]),
-    ...(paidBefore === 0
-      ? []
-      : [
-          `does not repeat ${plural(paidBefore, "payment")} that an earlier import made` +
-            (isStrict === true ? "" : " (if the file is due once more, give it a new --batch-id)"),
-        ]),
+    ...(paidBefore === 0 ? [] : [`does not repeat ${plural(paidBefore, "payment")} that an earlier import made`]),
   ];
 }
 
-/** Warns of the rows that were skipped on a guess. One warning is enough for a whole file. */
-export function guessesIn(rows: readonly RowResult[]): readonly LineProblem[] {
-  const guessed = rows.filter(({ code }) => code === GUESSED.code);
-  if (guessed.length === rows.length)
-    return [lineProblem(1, `every row was ${GUESSED.message}; if the file is due once more, add --batch-id NAME`)];
-  return guessed.map(({ line, id, block }) =>
-    lineProblem(
-      line,
-      `payment ${id} was not paid, but ${GUESSED.message} in block ${block}; if it is due, give it a new id`,
-    ),
-  );
+/** What the summary says about the results of all rows. */
+export interface Tally {
+  readonly rows: number;
+  readonly unpaid: number;
+  /** The unpaid rows that wait for their day, and the first of those days. */
+  readonly notDue: number;
+  readonly nextDay: string | undefined;
+  /** The rows that are paid with a remark, and the first of those remarks. */
+  readonly remarked: number;
+  readonly remarks: readonly LineProblem[];
 }
 
-/** Warns of each row that is paid with a remark. The file's own remarks already say that it asks for a later date. */
-export const remarksIn = (rows: readonly RowResult[]): readonly LineProblem[] =>
-  rows
-    .filter(({ status, code }) => status !== "refused" && ![undefined, GUESSED.code, "PAID_EARLY"].includes(code))
-    .map(({ line, id, message }) => lineProblem(line, `payment ${id}: ${message}`));
+export function tally(results: Iterable<RowResult>): Tally {
+  const counts = { rows: 0, unpaid: 0, notDue: 0, remarked: 0 };
+  const remarks: LineProblem[] = [];
+  let nextDay: string | undefined;
+  for (const { status, code, message, due, line, id } of results) {
+    counts.rows++;
+    if (status === "unpaid") counts.unpaid++;
+    if (due !== undefined) {
+      counts.notDue++;
+      if (nextDay === undefined || due < nextDay) nextDay = due;
+    } else if (status !== "refused" && code !== undefined) {
+      counts.remarked++;
+      if (remarks.length < PROBLEMS_SHOWN_MAX) remarks.push(lineProblem(line, `payment ${id}: ${message}`));
+    }
+  }
+  return { ...counts, nextDay, remarks };
+}
+
+export const notDueText = ({ notDue, nextDay }: Tally): string =>
+  `${plural(notDue, "payment")} for a later day; run the same import again on ${String(nextDay)}`;
 
 export interface ImportSummary {
   readonly file: string;
-  readonly results: readonly RowResult[];
+  readonly counts: Tally;
   readonly plan: ImportPlan;
   readonly report: ImportReport;
   readonly sums: readonly SumLine[];
 }
 
-export function summaryText({ file, results, plan, report, sums }: ImportSummary, output: Output): string {
-  const rate = report.paymentsMs === 0 ? 0 : Math.round((plan.payments.length * 1_000) / report.paymentsMs);
+export function summaryText({ file, counts, plan, report, sums }: ImportSummary, output: Output): string {
+  const rate = report.paymentsMs === 0 ? 0 : Math.round((report.applied * 1_000) / report.paymentsMs);
   const rows: (readonly [string, string])[] = [
-    [
-      "file",
-      `${visible(file)}, ${plural(results.length, "payment")}${plan.batchId === BY_CONTENT ? "" : `, batch ${plan.batchId}`}`,
-    ],
+    ["file", `${visible(file)}, ${plural(counts.rows, "payment")}, batch ${plan.batchId}`],
     [
       "accounts",
       `${count(report.accountsCreated)} created, ` +
@@ -136,10 +139,9 @@ export function summaryText({ file, results, plan, report, sums }: ImportSummary
     ["refused", report.refused.length === 0 ? "0" : output.style("red", count(report.refused.length))],
     ["rate", `${count(rate)} payments/s (${seconds(report.paymentsMs)})`],
   ];
-  const unpaid = results.filter(({ status }) => status === "unpaid").length;
+  const { unpaid, notDue } = counts;
   if (unpaid > 0) rows.push(["unpaid", `${output.style("red", count(unpaid))} (--results FILE lists them)`]);
-  const early = results.filter(({ code }) => code === "PAID_EARLY").length;
-  if (early > 0) rows.push(["early", `${plural(early, "payment")} made before the requested date`]);
+  if (notDue > 0) rows.push(["not due", notDueText(counts)]);
   if (report.waited > 0)
     rows.push(["waited", `${plural(report.waited, "payment")} lacked funds at first and succeeded on a retry`]);
   if (report.firstBlock !== undefined) rows.push(["blocks", `${report.firstBlock} to ${String(report.lastBlock)}`]);
@@ -155,8 +157,8 @@ export function summaryText({ file, results, plan, report, sums }: ImportSummary
   return [fields(rows), ...(refused.length > 0 ? ["", "refused:", ...refused, ...more] : [])].join("\n");
 }
 
-export async function sumLines(ledger: LedgerClient, totals: ImportPlan["totals"]): Promise<readonly SumLine[]> {
-  const { assets } = (await ledger.ask({ type: "assets" })).result;
+export async function sumLines(reader: Reader, totals: ImportPlan["totals"]): Promise<readonly SumLine[]> {
+  const { assets } = await reader.ask({ type: "assets" });
   return [...totals].map(([asset, moved]) => {
     const { decimals = 0, supply = "0" } = assets.find(({ code }) => code === asset) ?? {};
     return {

@@ -15,6 +15,10 @@ const THIRD_RULES = [
     "If several parties run the ledger, name its admins after the switch with `narses-ledger admins set`",
 ];
 
+const STRICT =
+  "rules 7 make the ledger strict, unless it is already. Finish every import first, " +
+  "because a row that is edited later, or imported under another --batch-id, no longer counts as paid";
+
 export const PRODUCT: Product = {
   name: "narses-ledger",
   operation: "payment",
@@ -29,7 +33,7 @@ export const PRODUCT: Product = {
   reviewGenesis: async (cluster, party) => (await import("./review-genesis.ts")).reviewGenesis(cluster, party),
   newClusters: { appVersion: RULES, parameters: { ...ALL_LEDGERS, ...NEW_LEDGERS } },
   reviewChange: ({ appVersion: from = 1 }, { appVersion: to = 1 }) =>
-    Promise.resolve(from < 3 && to >= 3 ? THIRD_RULES : []),
+    Promise.resolve([...(from < 3 && to >= 3 ? THIRD_RULES : []), ...(from < 7 && to >= 7 ? [STRICT] : [])]),
   rightsOf: async (keys, client) => (await import("./leaving.ts")).rightsOf(keys, client),
   examine: async (client) => (await import("./examine.ts")).examineLedger(client),
 };

@@ -30,7 +30,7 @@ Exit status:
   130 interrupted
 
 Start here:
-  $ narses-ledger init ./bank --strict --rules 6 && export NARSES_DIR=./bank
+  $ narses-ledger init ./bank && export NARSES_DIR=./bank
   $ for i in 0 1 2 3; do narses-ledger start --home ./bank/replica-$i --log-file ./bank/replica-$i.log & done
   $ narses-ledger account create alice --asset EUR --opening 1000.00
   $ narses-ledger account create bob
@@ -129,7 +129,7 @@ const COMMANDS: readonly Register[] = [
   ),
   lazily(
     "upgrade",
-    "make the ledger strict with --strict, or else switch a ledger of release 0.1 to rules 2 (admins only)",
+    "make a ledger with rules 6 strict, which `cluster plan --upgrade` does for any ledger (admins only)",
     async () => (await import("./commands/governance.ts")).addUpgrade,
   ),
   (program, runner) => registerWhy(program, runner, PRODUCT),

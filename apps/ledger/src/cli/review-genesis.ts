@@ -2,6 +2,7 @@
 import type { MemberFile } from "@narses/host";
 import { NarsesError, type ClusterConfig } from "narses";
 import { readGenesis, type LedgerGenesis } from "../state-machine/genesis.ts";
+import { RULES } from "../state-machine/rules.ts";
 import { partyOf } from "./grant-options.ts";
 
 type Party = Pick<MemberFile, "name" | "adminKey"> & Partial<Pick<MemberFile, "clientKeys">>;
@@ -60,6 +61,9 @@ export function reviewGenesis(cluster: ClusterConfig, party: Party): readonly Fi
     warnings.push(`${cluster.f} of the parties may be faulty, and that is enough to approve any admin operation`);
   if (assets.some(({ issuer }) => !admins.includes(issuer))) warnings.push("an issuer is not one of the admins");
   if (accounts.length > 0) warnings.push("the genesis opens accounts, so check their owners and balances");
+  if (assets.length === 0) warnings.push("there is no asset yet, so the admins must create one and name its issuer");
+  if (genesis.ledger < RULES)
+    warnings.push(`the ledger begins with rules ${genesis.ledger}, and the latest are ${RULES}`);
   if (parties.length === 0 && admins.length > 1 && genesis.ledger >= 4)
     warnings.push("there are no grants, so any party can open an account under the name of another; see init --grant");
   return [
@@ -75,10 +79,6 @@ export function reviewGenesis(cluster: ClusterConfig, party: Party): readonly Fi
     ...parties.flatMap(({ name, manager }): readonly Finding[] =>
       manager === undefined ? [] : [["manager", `${manager} adds and removes the keys of ${JSON.stringify(name)}`]],
     ),
-    [
-      "imports",
-      genesis.strict === true ? "strict" : "not strict, so they guess which rows were paid; see init --strict",
-    ],
     ...warnings.map((text): Finding => ["WARNING", text]),
   ];
 }

@@ -26,6 +26,7 @@ import type {
   ReservationsAnswer,
   SumAnswer,
   SummaryAnswer,
+  UsedKeyAnswer,
 } from "../state-machine/questions.ts";
 import type { ReservationPosted, ReservationReleased, Reserved } from "../state-machine/reservations.ts";
 import type { RulesSet } from "../state-machine/rules.ts";
@@ -73,7 +74,8 @@ export interface Results {
   readonly "run.begin": RunAnswer;
   readonly "keys.change": KeysChanged;
 }
-interface Answers {
+/** The answer type of each question. */
+export interface Answers {
   readonly account: AccountAnswer;
   readonly accounts: AccountsAnswer;
   readonly assets: { readonly assets: readonly AssetAnswer[] };
@@ -88,6 +90,8 @@ interface Answers {
   readonly order: OrderAnswer;
   readonly run: RunAnswer;
   readonly "equal-order": EqualOrderAnswer;
+  readonly "used-key": UsedKeyAnswer;
+  readonly lookups: readonly unknown[];
 }
 export type OperationByType = {
   readonly [T in LedgerOperation["type"]]: Extract<LedgerOperation, { readonly type: T }>;

@@ -45,8 +45,6 @@ export interface PaymentFileOptions extends FormatOptions {
   readonly mapping?: Mapping | undefined;
   /** The encoding of a file without a byte order mark. By default it is that of the XML declaration, or UTF-8. */
   readonly encoding?: string | undefined;
-  /** This field has no effect, because rows of different payers may always share an id. */
-  readonly idsPerPayer?: boolean | undefined;
 }
 
 /** The maximum number of problems that a message shows. The rest are only counted. */

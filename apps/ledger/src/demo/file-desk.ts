@@ -70,7 +70,7 @@ export class FileDesk {
   #read(bytes: Uint8Array, allowsStandIns: boolean): Reading {
     const parsed = allowsStandIns
       ? readInAnyCurrency(bytes)
-      : readPaymentFile(bytes, { asset: "EUR", decimals: new Map([["EUR", 2]]), idsPerPayer: true });
+      : readPaymentFile(bytes, { asset: "EUR", decimals: new Map([["EUR", 2]]) });
     if (parsed.problems.length > 0) return { bytes, parsed, orders: [] };
     const orders = parsed.payments.map((payment) =>
       allowsStandIns ? withStandIns(this.#banks, payment) : { inFile: payment, payment },
@@ -110,8 +110,9 @@ export class FileDesk {
       const { rows } = await payFile(bank.ledger, prepared, { signal: this.#signal }).catch((error: unknown) => {
         throw inDoubt(error);
       });
+      const ordered = [...rows];
       for (const [i, order] of orders.entries()) {
-        const result = rows[i];
+        const result = ordered[i];
         if (result !== undefined) results.set(order, { ...rowOf(order), ...result });
       }
     }

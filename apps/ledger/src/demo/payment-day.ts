@@ -160,5 +160,5 @@ export function planDay(): ImportPlan {
       asset: "EUR",
     }),
   );
-  return planImport({ payments }, { opening: undefined, batchId: "day-1", isStrict: true });
+  return planImport({ payments }, { opening: undefined, batchId: "day-1" });
 }

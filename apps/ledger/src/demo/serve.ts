@@ -10,7 +10,6 @@ import { DEMO_ACTIONS } from "../gateway/api.ts";
 import { HttpError, type GatewayGuard } from "@narses/cli";
 import { startGateway, type Gateway } from "../gateway/server.ts";
 import { readSite } from "../gateway/site.ts";
-import { BATCH_ID_PATTERN } from "../import/plan.ts";
 import { Director } from "./director.ts";
 import { FileDesk } from "./file-desk.ts";
 import { planDay } from "./payment-day.ts";
@@ -33,7 +32,7 @@ const FILE_REQUEST = z.strictObject({
   content: z.base64({ error: "content must be the bytes of the file, as base64" }),
   batchId: z
     .string()
-    .regex(BATCH_ID_PATTERN, { error: "the name of a run must be 1 to 48 characters from A-Z a-z 0-9 . _ -" })
+    .regex(/^[A-Za-z0-9._-]{1,48}$/, { error: "the name of a run must be 1 to 48 characters from A-Z a-z 0-9 . _ -" })
     .optional(),
   repeat: z.boolean().optional(),
   standIns: z.enum(["offer", "pay"], { error: "standIns must be offer or pay" }).optional(),

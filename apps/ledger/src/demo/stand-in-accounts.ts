@@ -1,7 +1,7 @@
 /** Opens and funds the stand-ins of visitors' files, and limits how many there are. */
 import { count, HttpError } from "@narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
-import { pipeline } from "../import/pipeline.ts";
+import { pipeline } from "../client/pipeline.ts";
 import { mayOpen } from "../state-machine/names.ts";
 import type { Bank } from "./banks.ts";
 import { STAND_IN_FUNDS } from "./file-api.ts";

@@ -25,7 +25,7 @@ class EveryCurrency extends Map<string, number> {
 }
 
 export const readInAnyCurrency = (bytes: Uint8Array): PaymentFile =>
-  readPaymentFile(bytes, { asset: "EUR", decimals: new EveryCurrency(), idsPerPayer: true });
+  readPaymentFile(bytes, { asset: "EUR", decimals: new EveryCurrency() });
 
 /** The numbers of stand-ins have ten digits, so none of them is a customer's. */
 const FIRST_NUMBER = 1_000_000_000;

@@ -1,14 +1,16 @@
-/** Names the run of a file in a strict ledger, and describes the file to the ledger before its first payment. */
+/** Names the run of a file, compares the file with earlier ones, and describes it to the ledger before its first payment. */
+import { createHash } from "node:crypto";
 import type { SubmitOptions } from "narses";
 import { CommandError, EXIT, refusalOf } from "@narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
+import { pipeline } from "../client/pipeline.ts";
 import type { Payment } from "../csv/formats.ts";
 import { escapedId } from "../csv/id-fault.ts";
 import { isDerivedId } from "../csv/mapped-layout.ts";
 import type { RunFile } from "../state-machine/operations.ts";
 import type { RunAnswer } from "../state-machine/runs.ts";
-import { pipeline } from "./pipeline.ts";
-import { BY_CONTENT, orderIdOf, shortDigest } from "./plan.ts";
+import { dayOf, type Search } from "./findings.ts";
+import { accountsIn, isIssuance, orderIdOf, shortDigest } from "./plan.ts";
 
 /** A run and an id must fit into one idempotency key. */
 const RUN_LENGTH_MAX = 48;
@@ -16,39 +18,68 @@ const RUN_LENGTH_MAX = 48;
 const TABLE_PAYERS_MAX = 8;
 
 /** @throws CommandError RUN_MISSING */
-export function requireRun(batchId: string, messageId = ""): string {
+export function requireRun(name = ""): string {
   // A percent sign stays as it is, so that the printed name of a run names that same run.
-  const run = (batchId === BY_CONTENT ? messageId : batchId).split("%").map(escapedId).join("%");
+  const run = name.split("%").map(escapedId).join("%");
   if (run !== "") return run.length <= RUN_LENGTH_MAX ? run : `${run.slice(0, 23)}~${shortDigest(run)}`;
   const text =
-    "this ledger is strict, and the file does not name its run; add --batch-id NAME, such as --batch-id 2027-01. " +
+    "the file does not name its run; add --batch-id NAME, such as --batch-id 2027-01. " +
     "Use the same name whenever you import this file or a correction of it. Nothing was applied";
   throw new CommandError("RUN_MISSING", EXIT.usage, text, { field: "batch-id" });
 }
 
-const digestOf = (texts: readonly string[]): string => shortDigest(texts.toSorted().join("\n"));
+/** Sorts the texts in place, and hashes them as the lines of one text. */
+function digestOf(texts: string[]): string {
+  const digest = createHash("sha256");
+  for (const [i, text] of texts.sort().entries()) digest.update(i === 0 ? text : `\n${text}`);
+  return digest.digest("hex").slice(0, 24);
+}
 
-/** The content leaves out ids, dates and texts, because a second export may change all of them. */
-export function announcementsOf(
+export interface Examined extends RunAnswer {
+  /** What the import tells the ledger about the file. */
+  readonly announcements: readonly RunFile[];
+}
+
+/**
+ * Asks every paying account what it knows of the run and the file, because an earlier import may have told any of them.
+ * `willPayFrom` says whether the importing key owns an account, or is going to open it.
+ */
+export async function examineFile(
   payments: readonly Payment[],
-  payers: readonly string[],
-  names: Pick<RunFile, "run" | "confirmed">,
-): readonly RunFile[] {
-  const content = digestOf(payments.map(({ from, to, asset, minor }) => `${from} ${to} ${asset} ${minor}`));
-  const ids = digestOf(payments.map((payment) => `${payment.from} ${orderIdOf(payment)}`));
-  const byPayer = new Map<string, Payment[]>();
-  for (const payment of payments) {
-    const rows = byPayer.get(payment.from) ?? [];
-    rows.push(payment);
-    byPayer.set(payment.from, rows);
-  }
-  return payers.flatMap((account, position) => {
-    const rows = byPayer.get(account) ?? [];
-    const derived = rows.map(({ id }) => id).filter(isDerivedId);
-    const hasFixedIds = derived.length === 0 && rows.every(({ otherId }) => otherId === undefined);
-    if (hasFixedIds && position >= TABLE_PAYERS_MAX) return [];
-    return [{ account, ...names, content, ids, withoutIds: digestOf(derived) }];
-  });
+  { reader, run, repeat, present }: Search,
+  willPayFrom: (id: string) => boolean,
+): Promise<Examined> {
+  // The content leaves out ids, dates and texts, because a second export may change all of them.
+  const content = digestOf(payments.map(({ from, to, asset, minor }) => [from, to, asset, minor].join(" ")));
+  const ids = digestOf(payments.map((payment) => [payment.from, orderIdOf(payment)].join(" ")));
+  const payers = new Set(payments.map(({ from }) => from));
+  const withChangingIds = Map.groupBy(
+    payments.filter(({ id, otherId }) => otherId !== undefined || isDerivedId(id)),
+    ({ from }) => from,
+  );
+  const fileOf = (account: string): RunFile => {
+    const derived = (withChangingIds.get(account) ?? []).map(({ id }) => id).filter(isDerivedId);
+    return { account, run, confirmed: repeat, content, ids, withoutIds: digestOf(derived) };
+  };
+  // An issuance account cannot begin a run, so the payees stand in for a file that only issues money.
+  const candidates = payers.values().every(isIssuance) ? accountsIn(payments) : payers;
+  const accounts = [...candidates].filter((id) => !isIssuance(id) && willPayFrom(id)).sort();
+  const answers = new Map<string, RunAnswer>();
+  await reader.lookUp(
+    accounts.filter((id) => present.has(id)),
+    (id) => ({ type: "run", ...fileOf(id) }),
+    (id, answer) => {
+      if (answer.begun || answer.objection !== undefined) answers.set(id, answer);
+    },
+  );
+  const known = accounts.flatMap((id) => answers.get(id) ?? []);
+  const { objection } = known.find((answer) => answer.objection !== undefined) ?? {};
+  return {
+    announcements: accounts.filter((id, i) => i < TABLE_PAYERS_MAX || withChangingIds.has(id)).map(fileOf),
+    begun: known.some(({ begun }) => begun),
+    hasOtherIds: known.some(({ hasOtherIds }) => hasOtherIds),
+    ...(objection !== undefined && { objection }),
+  };
 }
 
 const ADVICE = {
@@ -77,7 +108,7 @@ export function refuseNewIds(run: string): never {
 /** Some programs give every export the same MsgId, and next month's wages would pass for those that are paid. */
 export function refuseReusedName(run: string, paidMs: number): never {
   const text =
-    `run ${run} paid orders of this file on ${new Date(paidMs).toISOString().slice(0, 10)}, long before the file was created, ` +
+    `run ${run} paid orders of this file on ${dayOf(paidMs)}, long before the file was created, ` +
     "so its MsgId may have been used again. If its payments are new, give them a name with --batch-id NAME. " +
     `If it corrects that run, pass --batch-id ${run}. Nothing was paid`;
   throw new CommandError("RUN_REPEATED", EXIT.refused, text, { field: "batch-id" });

@@ -1,22 +1,27 @@
 /** Imports the bytes of a payment file in two steps. The first changes nothing, and the second pays. */
 import { visible } from "@narses/admin";
-import { CommandError, EXIT, plural, usage } from "@narses/cli";
-import { rulesOfLedger, type Connection } from "../cli/connection.ts";
+import { CommandError, EXIT, plural } from "@narses/cli";
+import { rulesOld } from "@narses/core";
+import type { Connection } from "../cli/connection.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
+import { openReader } from "../client/reader.ts";
 import type { Payment } from "../csv/formats.ts";
 import { PROBLEMS_SHOWN_MAX, type PaymentFile, type PaymentFileOptions } from "../csv/payment-table.ts";
-import { formatProblem, type LineProblem } from "../csv/problem.ts";
+import { formatProblem } from "../csv/problem.ts";
 import { readPaymentFile } from "../files/payment-file.ts";
-import type { NewAccounts } from "./accounts.ts";
+import { behavioursOf } from "../state-machine/behaviours.ts";
+import type { AssetAnswer } from "../state-machine/questions.ts";
+import { existingOf } from "./accounts.ts";
 import { requireRun } from "./announce.ts";
+import type { Search } from "./findings.ts";
+import { rightsOf, type Rights } from "./grants.ts";
+import { withPaidReadings } from "./history/misread.ts";
 import { runImport, type ImportOptions, type ImportReport } from "./importer.ts";
-import { BATCH_ID_PATTERN, BY_CONTENT } from "./plan.ts";
+import type { NewAccounts } from "./new-accounts.ts";
+import { accountsIn } from "./plan.ts";
 import { prepareImport, type Prepared } from "./prepare.ts";
 import type { Settled } from "./remarks.ts";
 import { resultsOf, type RowResult } from "./results.ts";
-
-/** What a new paying account receives by default, unless the ledger is strict. */
-export const OPENING_BALANCE = "10000.00";
 
 /** The optional fields mean the same as the options of `narses-ledger import`. */
 export interface FileOptions extends Omit<PaymentFileOptions, "decimals"> {
@@ -28,6 +33,7 @@ export interface FileOptions extends Omit<PaymentFileOptions, "decimals"> {
   readonly openingBalance?: string | undefined;
   readonly newAccounts?: NewAccounts | undefined;
   readonly overdrafts?: boolean | undefined;
+  readonly issue?: boolean | undefined;
   readonly repeat?: boolean | undefined;
   readonly reportOnly?: boolean | undefined;
   readonly dryRun?: boolean | undefined;
@@ -37,16 +43,21 @@ export interface FileOptions extends Omit<PaymentFileOptions, "decimals"> {
 export interface PreparedFile extends Prepared {
   readonly parsed: PaymentFile;
   readonly decimals: ReadonlyMap<string, number>;
+  readonly assets: readonly AssetAnswer[];
+  readonly rights: Rights;
   /** Whether the payments must be made in the order of the file. */
   readonly inOrder: boolean;
 }
 
 export interface PaidFile {
   readonly report: ImportReport;
-  readonly rows: readonly RowResult[];
+  readonly rows: Iterable<RowResult>;
 }
 
-function requireNoProblems(file: string, problems: readonly LineProblem[]): void {
+function requireNoProblems(
+  file: string,
+  { problems, hasMoreProblems }: Pick<PaymentFile, "problems" | "hasMoreProblems">,
+): void {
   if (problems.length === 0) return;
   const shown = problems.slice(0, PROBLEMS_SHOWN_MAX).map((problem) => `  ${formatProblem(file, problem)}`);
   const more =
@@ -54,7 +65,7 @@ function requireNoProblems(file: string, problems: readonly LineProblem[]): void
   throw new CommandError(
     "FILE_INVALID",
     EXIT.input,
-    `${plural(problems.length, "problem")} in ${visible(file)}; nothing was applied:\n${shown.join("\n")}${more}`,
+    `${hasMoreProblems === true ? "more than " : ""}${plural(problems.length, "problem")} in ${visible(file)}; nothing was applied:\n${shown.join("\n")}${more}`,
     {
       file,
       problems: problems.slice(0, PROBLEMS_SHOWN_MAX),
@@ -64,45 +75,51 @@ function requireNoProblems(file: string, problems: readonly LineProblem[]): void
   );
 }
 
-/** @throws CommandError FILE_INVALID, RUN_MISSING, and the errors of {@link prepareImport}. */
+function localDay(): string {
+  return Temporal.Instant.fromEpochMilliseconds(Date.now())
+    .toZonedDateTimeISO(Temporal.Now.timeZoneId())
+    .toPlainDate()
+    .toString();
+}
+
+/** @throws NarsesError RULES_OLD, CommandError FILE_INVALID or RUN_MISSING, and the errors of {@link prepareImport}. */
 export async function prepareFile(
   connection: Connection,
   bytes: Uint8Array,
   options: FileOptions,
 ): Promise<PreparedFile> {
-  const { name, batchId = BY_CONTENT, overdrafts = false, signal } = options;
-  const { assets, strict: since } = (await connection.ledger.ask({ type: "summary" }, { signal })).result;
-  // A strict ledger takes any name, so that a correction can name the MsgId of its first export.
-  if (since === undefined && !BATCH_ID_PATTERN.test(batchId))
-    throw usage("--batch-id must have 1 to 48 characters from A-Z a-z 0-9 . _ -", "batch-id");
+  const { name, batchId, openingBalance, overdrafts = false, signal } = options;
+  const reader = await openReader(connection, signal);
+  const { assets, accounts, strict: strictSince } = await reader.ask({ type: "summary" });
+  if (strictSince === undefined || !behavioursOf(reader).groupsOrders) throw rulesOld("an import");
   const decimals = new Map(assets.map((asset) => [asset.code, asset.decimals]));
-  const parsed = options.parsed ?? readPaymentFile(bytes, { ...options, decimals, idsPerPayer: since !== undefined });
-  requireNoProblems(name, parsed.problems);
+  const reading = { ...options, decimals };
+  const parsed = options.parsed ?? readPaymentFile(bytes, reading);
+  requireNoProblems(name, parsed);
+  const run = requireRun(batchId ?? parsed.messageId);
+  const former = parsed.payments.flatMap(({ formerly = [] }) => formerly);
+  const [present, rights] = await Promise.all([
+    existingOf(reader, accountsIn(parsed.payments).union(accountsIn(former)), accounts),
+    rightsOf(reader, connection.publicKey),
+  ]);
+  const { createdMs } = parsed;
+  const { repeat = false, dryRun = false } = options;
+  const search: Search = { reader, bytes, decimals, present, run, createdMs, strictSince, repeat, dryRun };
+  const payments = options.parsed?.payments ?? (await withPaidReadings(parsed, reading, search));
   // A journal accounts for all money itself, so its payments are made in order and get no opening balances.
   const inOrder = parsed.format === "journal" || overdrafts;
-  const opening = options.openingBalance ?? (since === undefined ? OPENING_BALANCE : "0");
-  const prepared = await prepareImport(connection, {
-    bytes,
-    payments: parsed.payments,
-    decimals,
-    batchId,
-    strict: since && {
-      since,
-      run: requireRun(batchId, parsed.messageId),
-      rules: await rulesOfLedger(connection.ledger, { signal }),
-    },
-    opening: inOrder || /^0*(\.0*)?$/.test(opening) ? undefined : opening,
-    newAccounts: options.newAccounts ?? "checked",
+  const prepared = await prepareImport(payments, search, {
+    rights,
+    namedMs: batchId === undefined ? createdMs : undefined,
+    today: localDay(),
+    opening: inOrder || /^0*(\.0*)?$/.test(openingBalance ?? "") ? undefined : openingBalance,
+    newAccounts: options.newAccounts ?? (openingBalance === undefined ? "none" : "checked"),
     overdrafts: inOrder ? overdrafts : undefined,
-    isRequestedDate: parsed.format === "pain.001",
-    createdMs: parsed.createdMs,
-    repeat: options.repeat === true,
+    issue: options.issue === true,
     reportOnly: options.reportOnly === true,
-    dryRun: options.dryRun === true,
-    signal,
   });
-  requireNoProblems(name, prepared.problems);
-  return { ...prepared, parsed, decimals, inOrder };
+  requireNoProblems(name, prepared);
+  return { ...prepared, parsed, decimals, assets, rights, inOrder };
 }
 
 export async function payFile(
@@ -111,18 +128,22 @@ export async function payFile(
   options: ImportOptions = {},
 ): Promise<PaidFile> {
   const settled = new Map<Payment, Settled>();
+  let last: Settled | undefined;
   const ran = await runImport(ledger, prepared.plan, {
     ...options,
     ...(prepared.inOrder && { chunksInFlight: 1 }),
     onPayment: (payment, outcome) => {
       const { replayed, seq, timeMs, equal } = outcome;
-      settled.set(payment, { replayed, seq, timeMs, equal });
+      // The rows of a block share one entry, because a file may have a million.
+      if (last?.seq !== seq || last.timeMs !== timeMs || last.replayed !== replayed || last.equal !== equal)
+        last = { replayed, seq, timeMs, equal };
+      settled.set(payment, last);
       options.onPayment?.(payment, outcome);
     },
   });
   const refused = [...ran.refused, ...prepared.refused].sort((a, b) => a.payment.line - b.payment.line);
   return {
-    report: { ...ran, accountsPresent: ran.accountsPresent + prepared.existing.size, refused },
+    report: { ...ran, accountsPresent: ran.accountsPresent + prepared.existing, refused },
     rows: resultsOf(prepared, refused, settled),
   };
 }

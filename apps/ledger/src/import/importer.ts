@@ -8,13 +8,12 @@
 import type { Receipt } from "narses";
 import { refusalOf } from "@narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
+import { pipeline } from "../client/pipeline.ts";
 import type { Payment } from "../csv/formats.ts";
 import { announce } from "./announce.ts";
 import type { RefusedPayment } from "./findings.ts";
-import { setMarks } from "./other-runs.ts";
 import { allowOverdrafts } from "./overdrafts.ts";
 import { operationOf, transferOf, type ImportPlan } from "./plan.ts";
-import { pipeline } from "./pipeline.ts";
 import type { Settled } from "./remarks.ts";
 
 export interface ImportProgress {
@@ -43,8 +42,10 @@ export interface ImportReport {
 export interface ImportOptions {
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((progress: ImportProgress) => void) | undefined;
-  /** Called for each payment that was applied or replayed. `seq` is the block that paid it. */
+  /** Called for each submitted payment that was applied or replayed. `seq` is the block that paid it. */
   readonly onPayment?: ((payment: Payment, outcome: Settled & { readonly receipt: Receipt }) => void) | undefined;
+  /** Submits the rows that are known as paid too, which moves nothing and returns their receipts. */
+  readonly wantsReceipts?: boolean | undefined;
   /** The number of payments per bundle. */
   readonly chunk?: number | undefined;
   /** The number of bundles in flight. With 1, payments are made in the order of the file even if replicas fail. */
@@ -135,7 +136,6 @@ export async function runImport(
   };
   const accountsMs = await createAccounts(run, counts);
   await announce(ledger, plan.announcements ?? [], submitOptions(run));
-  await setMarks(ledger, plan.marks ?? [], submitOptions(run));
   const started = performance.now();
   let done = 0;
   let refused: RefusedPayment[] = [];
@@ -148,7 +148,8 @@ export async function runImport(
     });
 
   const pay = async (payment: Payment, uncovered: RefusedPayment[]): Promise<void> => {
-    if (plan.paid.get(payment)?.isOfFormerOwner === true) {
+    const before = plan.paid.get(payment);
+    if (before !== undefined && (options.wantsReceipts !== true || before.isOfOtherKey === true)) {
       counts.replayed++;
       return progress();
     }

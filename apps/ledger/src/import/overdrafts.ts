@@ -4,10 +4,11 @@
  */
 import { formatMinor } from "../amount.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
+import { pipeline } from "../client/pipeline.ts";
 import type { Payment } from "../csv/formats.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import { ISSUANCE_PREFIX } from "../state-machine/accounts.ts";
-import { pipeline } from "./pipeline.ts";
+import type { Search } from "./findings.ts";
 
 export interface Overdraft {
   readonly id: string;
@@ -52,33 +53,16 @@ const REQUESTS = { chunk: 100, chunksInFlight: 1 } as const;
 /** Converts decimal text to minor units. The text must have all the decimals of its asset, as the ledger formats it. */
 const minorOf = (text: string): bigint => BigInt(text.replace(".", ""));
 
-interface Known {
-  /** The accounts that already exist. */
-  readonly existing: ReadonlySet<string>;
-  readonly decimals: ReadonlyMap<string, number>;
-  readonly signal: AbortSignal;
-}
-
 /** Adjusts `overdrafts` by the current balances of existing accounts. Accounts that then need no limit are omitted. */
-export async function fromBalances(
-  ledger: LedgerClient,
+export function fromBalances(
   overdrafts: readonly Overdraft[],
-  options: Known,
-): Promise<readonly Overdraft[]> {
-  const { existing, decimals, signal } = options;
-  const found = new Map<Overdraft, Overdraft | undefined>();
-  const look = async (one: Overdraft): Promise<void> => {
-    const { result } = await ledger.ask({ type: "account", id: one.id }, { signal });
-    const balance = minorOf(result.holdings.find(({ asset }) => asset === one.asset)?.balance ?? "0");
+  { present, decimals }: Pick<Search, "present" | "decimals">,
+): readonly Overdraft[] {
+  return overdrafts.flatMap((one) => {
+    const balance = minorOf(present.get(one.id)?.holdings.find(({ asset }) => asset === one.asset)?.balance ?? "0");
     const limit = minorOf(one.limit) - balance;
-    found.set(one, limit > 0n ? { ...one, limit: formatMinor(limit, decimals.get(one.asset) ?? 0) } : undefined);
-  };
-  await pipeline(
-    overdrafts.filter(({ id }) => existing.has(id)),
-    look,
-    { ...REQUESTS, signal },
-  );
-  return overdrafts.flatMap((one) => (found.has(one) ? (found.get(one) ?? []) : [one]));
+    return limit > 0n ? [{ ...one, limit: formatMinor(limit, decimals.get(one.asset) ?? 0) }] : [];
+  });
 }
 
 /** Reports the accounts that would be overdrawn, among those that the import opens. Only their balance is known. */

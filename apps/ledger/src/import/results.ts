@@ -4,18 +4,19 @@ import { writtenId } from "../csv/id-fault.ts";
 import { isDerivedId } from "../csv/mapped-layout.ts";
 import { csvText } from "../csv/write.ts";
 import type { RefusedPayment } from "./findings.ts";
-import { BY_CONTENT } from "./plan.ts";
-import type { Prepared } from "./prepare.ts";
+import { isDue, type Prepared } from "./prepare.ts";
 import { remarkOn, type Settled } from "./remarks.ts";
 
 interface Outcome {
-  /** "unpaid" occurs only where nothing is paid, as in a report or a dry run. */
+  /** A row is "unpaid" if it is not due yet, and where nothing is paid, as in a report or a dry run. */
   readonly status: "paid" | "replayed" | "refused" | "unpaid";
   /** The block that paid the row. */
   readonly block?: number;
-  /** Why the row was refused, or what to know about its payment. */
+  /** Why the row was refused or waits, or what to know about its payment. */
   readonly code?: string;
   readonly message?: string;
+  /** The day for which a row with the code NOT_DUE waits. */
+  readonly due?: string;
 }
 
 type ShownRow = Pick<Payment, "line" | "id" | "from" | "to" | "amount" | "asset" | "reference">;
@@ -27,39 +28,53 @@ export function shownRow({ line, id, otherId, from, to, amount, asset, reference
   return { line, id: own, from, to, amount, asset, reference };
 }
 
-/** Without a run, nothing tells a paid row from the same row in next month's file. */
-export const GUESSED = { code: "GUESSED", message: "taken for an earlier payment with the same content" } as const;
-
-/** Returns the results in the order of the file. */
-export function resultsOf(
-  { payments, plan }: Prepared,
+/** Returns a function that gives each row its outcome. */
+function outcomes(
+  { plan, today }: Prepared,
   refused: readonly RefusedPayment[],
-  settled: ReadonlyMap<Payment, Settled> = new Map(),
-): readonly RowResult[] {
+  settled?: ReadonlyMap<Payment, Settled>,
+): (payment: Payment) => Outcome {
   const refusals = new Map(refused.map((refusal) => [refusal.payment, refusal]));
-  const isGuess = plan.isStrict !== true && plan.batchId === BY_CONTENT;
-  const outcomeOf = (payment: Payment): Outcome => {
+  return (payment) => {
     const refusal = refusals.get(payment);
     if (refusal !== undefined) return { status: "refused", code: refusal.code, message: refusal.message };
     const before = plan.paid.get(payment);
-    const paid = settled.get(payment) ?? (before && { replayed: true, seq: before.seq, timeMs: before.timeMs });
-    if (paid === undefined) return { status: "unpaid" };
-    const remark = plan.isStrict === true ? remarkOn(payment, paid, plan) : isGuess && paid.replayed && GUESSED;
-    return { status: paid.replayed ? "replayed" : "paid", block: paid.seq, ...remark };
+    const paid = settled?.get(payment) ?? (before && { replayed: true, seq: before.seq, timeMs: before.timeMs });
+    if (paid !== undefined)
+      return { status: paid.replayed ? "replayed" : "paid", block: paid.seq, ...remarkOn(payment, paid, plan) };
+    if (isDue(payment, today)) return { status: "unpaid" };
+    const { date: due = today } = payment;
+    const message = `it is not due until ${due}; run the same import again on that day`;
+    return { status: "unpaid", code: "NOT_DUE", message, due };
   };
-  return payments.map((payment) => ({ ...shownRow(payment), ...outcomeOf(payment) }));
+}
+
+/** The results are made anew for each pass, because a million of them would take much memory. */
+const lazily = <T>(payments: readonly Payment[], resultOf: (payment: Payment) => T): Iterable<T> => ({
+  [Symbol.iterator]: () => payments.values().map(resultOf),
+});
+
+/** Returns the results in the order of the file. */
+export function resultsOf(
+  prepared: Prepared,
+  refused: readonly RefusedPayment[],
+  settled: ReadonlyMap<Payment, Settled>,
+): Iterable<RowResult> {
+  const outcomeOf = outcomes(prepared, refused, settled);
+  return lazily(prepared.payments, (payment) => Object.assign(shownRow(payment), outcomeOf(payment)));
 }
 
 /** A row of a dry run. Its status says what is true now, and `expected` what the import would make of it. */
 export type ExpectedResult = RowResult & { readonly expected: Outcome["status"] };
 
-export function expectedResults(prepared: Prepared, refused: readonly RefusedPayment[]): readonly ExpectedResult[] {
-  return resultsOf(prepared, refused).map((row, i) => {
-    if (row.status !== "unpaid") return { ...row, expected: row.status };
-    const payment = prepared.payments[i] as Payment;
+export function expectedResults(prepared: Prepared, refused: readonly RefusedPayment[]): Iterable<ExpectedResult> {
+  const outcomeOf = outcomes(prepared, refused);
+  return lazily(prepared.payments, (payment): ExpectedResult => {
+    const row = Object.assign(shownRow(payment), outcomeOf(payment));
+    if (row.status !== "unpaid" || row.code !== undefined) return Object.assign(row, { expected: row.status });
     const equal = prepared.equal?.get(payment);
     const remark = equal && remarkOn(payment, { replayed: false, seq: 0, timeMs: Date.now(), equal }, prepared.plan);
-    return { ...row, ...remark, expected: "paid" };
+    return Object.assign(row, remark, { expected: "paid" as const });
   });
 }
 
@@ -77,5 +92,16 @@ const COLUMNS = [
   "message",
 ] as const;
 
-export const resultsCsv = (run: string, rows: readonly RowResult[]): string =>
-  csvText([["run", ...COLUMNS], ...rows.map((row) => [run, ...COLUMNS.map((column) => row[column] ?? "")])]);
+const ROWS_PER_PIECE = 1_000;
+
+/** Yields the table in pieces. */
+export function* resultsCsv(run: string, rows: Iterable<RowResult>): Generator<string> {
+  yield csvText([["run", ...COLUMNS]]);
+  const cells = Iterator.from(rows).map((row) => [run, ...COLUMNS.map((column) => row[column] ?? "")]);
+  for (;;) {
+    const piece = Array.from({ length: ROWS_PER_PIECE }, () => cells.next().value).filter((row) => row !== undefined);
+    if (piece.length === 0) return;
+    // Only the first piece needs the byte order mark.
+    yield csvText(piece).slice(1);
+  }
+}

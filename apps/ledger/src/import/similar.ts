@@ -86,8 +86,18 @@ export class SimilarIds {
     for (const id of ids) {
       const key = fold(id);
       this.#folded.set(key, id);
-      for (const part of withoutOne(key)) this.#parts.set(part, [...(this.#parts.get(part) ?? []), id]);
+      for (const part of withoutOne(key)) this.#parts.getOrInsertComputed(part, () => []).push(id);
     }
+  }
+
+  /** Returns an index that serves only the `wanted` ids. It is small if either list is. */
+  static among(ids: readonly string[], wanted: readonly string[], fold: (id: string) => string = tidied): SimilarIds {
+    if (wanted.length >= ids.length) return new SimilarIds(ids, fold);
+    const parts = new Set(wanted.flatMap((id) => [...withoutOne(fold(id))]));
+    return new SimilarIds(
+      ids.filter((id) => withoutOne(fold(id)).some((part) => parts.has(part))),
+      fold,
+    );
   }
 
   /** Returns a similar existing id. `id` itself must not be among the existing ids. */

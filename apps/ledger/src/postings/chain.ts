@@ -30,13 +30,15 @@ export interface Walk {
   readonly signal: AbortSignal;
 }
 
-/** Stays with one replica until it fails, and fetches a few blocks ahead from it. */
+/** Stays with one replica until it fails, and fetches a few blocks ahead from it while the reader steps back one by one. */
 class Replicas {
   readonly #client: Connection["client"];
   readonly #epochs: Connection["epochs"];
   readonly #walk: Walk;
   readonly #ahead = new Map<number, Promise<IteratorResult<Uint8Array>>>();
   #current: number | undefined;
+  /** The last block that was asked for, and the number of single steps that led to it. */
+  #position = { seq: 0, steps: 0 };
 
   constructor({ client, epochs }: Connection, walk: Walk) {
     this.#client = client;
@@ -47,6 +49,9 @@ class Replicas {
   /** Returns undefined if the block is pruned. One replica's word is not enough for that. */
   async get(seq: number, verify: (bytes: Uint8Array) => Block): Promise<Block | undefined> {
     const errors = new Map<number, unknown>();
+    const isStep = seq === this.#position.seq - 1;
+    if (!isStep) this.#ahead.clear();
+    this.#position = { seq, steps: isStep ? this.#position.steps + 1 : 0 };
     for (let round = 0; round < ROUNDS; round++) {
       const { connected } = this.#client.status();
       for (const replica of new Set([...connected.filter((id) => id === this.#current), ...connected])) {
@@ -72,7 +77,8 @@ class Replicas {
   async #fetch(replica: number, seq: number): Promise<Uint8Array> {
     if (replica !== this.#current) this.#ahead.clear();
     this.#current = replica;
-    for (let next = seq; next > seq - WINDOW && next >= this.#walk.first; next--) {
+    const window = Math.min(WINDOW, Math.max(1, this.#position.steps));
+    for (let next = seq; next > seq - window && next >= this.#walk.first; next--) {
       if (this.#ahead.has(next)) continue;
       const fetched = fetchBlocks(this.#client, { replica, first: next, last: next }).next();
       fetched.catch(() => undefined); // A failure counts only when that block's turn comes.
@@ -88,16 +94,21 @@ class Replicas {
 export const hasItsResults = ({ header, batch, results }: Block): boolean =>
   toHex(merkleRoot(resultLeaves(hasher, batch, results))) === header.resultRoot;
 
+/** A verified block, with the hash that verifies the block before it. */
+export type ChainBlock = LedgerBlock & { readonly parent: Digest };
+
 /**
- * Yields the blocks from `last` down to `first`. It ends early at a block that the replicas have pruned.
+ * Returns a function that reads the block with this number and hash. It returns undefined for a pruned block.
  * @throws CommandError HISTORY_UNAVAILABLE, and NarsesError RECEIPT_INVALID for an archive of another chain.
  */
-export async function* blocksBackwards(connection: Connection, walk: Walk): AsyncGenerator<LedgerBlock> {
-  const { first, last, archive, signal } = walk;
+export function blockReader(
+  connection: Connection,
+  walk: Walk,
+): (seq: number, hash: Digest) => Promise<ChainBlock | undefined> {
+  const { archive, signal } = walk;
   const codec = codecOf(connection.epochs.file);
   const replicas = new Replicas(connection, walk);
-  let { hash } = walk;
-  for (let seq = last; seq >= first; seq--) {
+  return async (seq, hash) => {
     const isArchived = archive !== undefined && archive.first <= seq && seq <= archive.last;
     const verify = (bytes: Uint8Array): Block => {
       const block = codec.decodeBlock(bytes);
@@ -111,8 +122,21 @@ export async function* blocksBackwards(connection: Connection, walk: Walk): Asyn
     if (isArchived) await yieldToEventLoop();
     signal.throwIfAborted();
     const block = isArchived ? verify(archive.get(seq)) : await replicas.get(seq, verify);
+    return block && { ...plainBlock(block, hash), parent: block.header.parent };
+  };
+}
+
+/**
+ * Yields the blocks from `last` down to `first`. It ends early at a block that the replicas have pruned.
+ * @throws the errors of {@link blockReader}.
+ */
+export async function* blocksBackwards(connection: Connection, walk: Walk): AsyncGenerator<LedgerBlock> {
+  const read = blockReader(connection, walk);
+  let { hash } = walk;
+  for (let seq = walk.last; seq >= walk.first; seq--) {
+    const block = await read(seq, hash);
     if (block === undefined) return;
-    yield plainBlock(block, hash);
-    hash = block.header.parent;
+    yield block;
+    hash = block.parent;
   }
 }

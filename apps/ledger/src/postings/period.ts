@@ -1,6 +1,7 @@
 /** Computes the statement of one account for a period, from its proven balance and the blocks that lead to it. */
 import { CommandError, count, EXIT } from "@narses/cli";
 import type { AccountAnswer } from "../state-machine/questions.ts";
+import type { AccountBlock } from "./account-blocks.ts";
 import { positionOfAnswer, type LedgerBlock } from "./block.ts";
 import { effectsOf, type Effect } from "./movements.ts";
 import { balancesBefore, concerns, linesOf, type Balances, type Line } from "./statement.ts";
@@ -49,7 +50,7 @@ const effectsOn = (id: string, block: LedgerBlock, end: number): readonly Effect
  */
 export async function statementOf(
   account: AccountAnswer,
-  blocks: AsyncIterable<LedgerBlock>,
+  blocks: AsyncIterable<AccountBlock>,
   { fromMs, untilMs }: Period,
 ): Promise<Statement> {
   const { id } = account;
@@ -57,7 +58,7 @@ export async function statementOf(
   const kept = new Set<Effect>();
   /** These openings may turn out to repeat an earlier one, so the reading goes on beyond the period. */
   const doubtful = new Map<string, Effect>();
-  let oldest: LedgerBlock | undefined;
+  let oldest: AccountBlock | undefined;
   for await (const block of blocks) {
     const end = oldest === undefined ? positionOfAnswer(block, account) : Infinity;
     oldest = block;
@@ -72,7 +73,8 @@ export async function statementOf(
     }
     if (kept.size > STATEMENT_PAYMENTS_MAX) refuseTooLong();
   }
-  if (oldest !== undefined && oldest.seq > 1 && oldest.time >= fromMs) refuseIncomplete(oldest);
+  if (oldest !== undefined && oldest.seq > 1 && oldest.isOldest !== true && oldest.time >= fromMs)
+    refuseIncomplete(oldest);
   const movements = [...kept].flatMap((effect) => effect.movements);
   const later = movements.filter(({ timestampMs }) => timestampMs >= untilMs);
   const within = movements.slice(later.length);

@@ -1,6 +1,7 @@
 /** The operations that open and close accounts, set their overdraft limits and freeze them. */
-import type { ApplyContext, AppStore } from "narses/client";
+import type { AppStore, OperationContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
+import { hasMistypedIban } from "../iban.ts";
 import {
   isAdmin,
   requireActive,
@@ -16,7 +17,16 @@ import { admitAccount } from "./grants.ts";
 import { ACCOUNTS_MAX } from "./limits.ts";
 import { dropApprovals } from "./matters.ts";
 import type { CloseAccount, CreateAccount, FreezeAccount, SetOverdraft } from "./operations.ts";
-import { availableOf, balanceOf, issuanceOf, post, requireAmount, reservedOf } from "./posting.ts";
+import {
+  availableOf,
+  balanceOf,
+  issuanceOf,
+  linksOf,
+  post,
+  requireAmount,
+  reservedOf,
+  type Linked,
+} from "./posting.ts";
 import {
   accountOf,
   countersOf,
@@ -34,7 +44,7 @@ import { refuse } from "./refuse.ts";
 /** Account ids with this prefix are reserved for the issuance accounts of assets. */
 export const ISSUANCE_PREFIX = "issuance.";
 
-export interface AccountCreated {
+export interface AccountCreated extends Linked {
   readonly replayed: boolean;
   readonly id: string;
   readonly owner: string;
@@ -73,7 +83,7 @@ export function addAccount(store: AppStore, account: Account): void {
 export function createAccount(
   op: CreateAccount,
   caller: Caller,
-  context: ApplyContext,
+  context: OperationContext,
   digestOf: PayloadDigest,
 ): AccountCreated {
   const { store } = context;
@@ -112,6 +122,11 @@ export function createAccount(
       { field: "id", account: op.id },
     );
   }
+  if (caller.behaviours.checksIbans && hasMistypedIban(op.id))
+    refuse("IBAN_INVALID", `id: the check digits of the IBAN in ${op.id} are wrong; correct the typo`, {
+      field: "id",
+      account: op.id,
+    });
   const party = caller.behaviours.enforcesGrants ? admitAccount(store, caller.behaviours, op.id, owner) : undefined;
   addAccount(store, {
     id: op.id,
@@ -122,15 +137,19 @@ export function createAccount(
     overdrafts: {},
     origin,
     ...(party !== undefined && { party }),
+    ...(caller.behaviours.linksPayments && { lastBlock: 0 }),
   });
   // Whoever takes a name first must not inherit what the admins meant for another owner.
   if (caller.approved !== true) dropApprovals(store, (pending) => "id" in pending && pending.id === op.id);
-  for (const { asset, minor } of openings) {
+  const entries = openings.map(({ asset, minor }) => {
     requireIssuer(caller, asset, "give an opening balance in it");
-    post(store, { debit: issuanceOf(store, asset), credit: requireAccount(store, op.id, "id"), asset, minor });
-  }
+    const entry = { debit: issuanceOf(store, asset), credit: requireAccount(store, op.id, "id"), asset, minor };
+    post(context, entry);
+    return entry;
+  });
   const isDated = caller.behaviours.datesOpeningBalances && openings.length > 0;
-  return { replayed: false, id: op.id, owner, ...(isDated && { seq: context.seq, time: context.time }) };
+  const moment = isDated && { seq: context.seq, time: context.time };
+  return { replayed: false, id: op.id, owner, ...moment, ...linksOf(context, entries) };
 }
 
 /** The record stays, so that a late payment cannot reach a new account of the same id. */

@@ -23,6 +23,16 @@ const FIRST_VERSIONS = {
   knowsIbanCountries: 6,
   /** A key without roles does not count against the limit of members. */
   countsOnlyActiveMembers: 6,
+  /** No account is opened under an IBAN with wrong check digits. */
+  checksIbans: 7,
+  /** One question holds many lookups, and one kind of lookup shows whether an idempotency key is used. */
+  answersLookups: 7,
+  /** The keys that approve a reconfiguration are admitted without a role, so that they can replace lost admins. */
+  admitsApprovers: 7,
+  /** A payment names the earlier blocks of its accounts, so a statement need not read the blocks between them. */
+  linksPayments: 7,
+  /** An upgrade has no clock, so the first run after it dates the ledger's strictness. */
+  datesStrictness: 7,
 } as const;
 
 export type Behaviours = Readonly<Record<keyof typeof FIRST_VERSIONS, boolean>>;

@@ -36,7 +36,7 @@ export interface LedgerGenesis {
   readonly approvals?: number | undefined;
   /** The grants of the parties, from rules 4 on. Without them, any member may open any account. */
   readonly parties?: readonly Party[] | undefined;
-  /** From rules 5 on, makes a row of a payment file its paying account, its run and its id. */
+  /** From rules 5 on, makes a row of a payment file its paying account, its run and its id. Rules 7 always do. */
   readonly strict?: boolean | undefined;
   readonly assets: readonly {
     readonly code: string;
@@ -62,8 +62,8 @@ const roles = z.array(z.enum(ROLES, { error: `must be one of ${ROLES.join(", ")}
 });
 
 const SCHEMA: z.ZodType<LedgerGenesis> = z.strictObject({
-  ledger: z.literal([1, 2, 3, 4, 5, RULES], {
-    error: `must be 1, 2, 3, 4, 5 or ${RULES}, the rules that this ledger begins with`,
+  ledger: z.literal([1, 2, 3, 4, 5, 6, RULES], {
+    error: `must be 1, 2, 3, 4, 5, 6 or ${RULES}, the rules that this ledger begins with`,
   }),
   members: z
     .array(z.strictObject({ publicKey, name: name.optional(), roles }), { error: "must be a list" })
@@ -107,6 +107,7 @@ export function readGenesis(data: unknown): LedgerGenesis {
   if (approvals > 1 && genesis.ledger === 1) throw invalid("approvals", "needs the rules 2 or later");
   if (genesis.parties !== undefined && genesis.ledger < 4) throw invalid("parties", "needs the rules 4 or later");
   if (genesis.strict === true && genesis.ledger < 5) throw invalid("strict", "needs the rules 5 or later");
+  if (genesis.strict === false && genesis.ledger >= 7) throw invalid("strict", "must be true under the rules 7");
   if (genesis.parties?.some(({ prefixes }) => prefixes.some(isIbanPrefix)) && genesis.ledger < 5)
     throw invalid("parties", "needs the rules 5 or later for a prefix of IBANs");
   if (genesis.parties?.some(({ manager }) => manager !== undefined) && genesis.ledger < 6)
@@ -137,7 +138,7 @@ function fill(genesis: LedgerGenesis, store: AppStore, digestOf: PayloadDigest):
     putAdminList(store, { keys, named: keys.length });
   }
   if (genesis.ledger >= 4) storeGrants(store, genesis.parties ?? [], genesis.ledger);
-  if (genesis.ledger >= 5) putStrict(store, genesis.strict === true && { seq: 0, time: 0 });
+  if (genesis.ledger >= 5) putStrict(store, (genesis.strict ?? genesis.ledger >= 7) && { seq: 0, time: 0 });
   for (const asset of genesis.assets) {
     if (assetOf(store, asset.code) !== undefined) throw invalid("assets", `names ${asset.code} twice`);
     addAsset(
@@ -161,7 +162,9 @@ function fill(genesis: LedgerGenesis, store: AppStore, digestOf: PayloadDigest):
     for (const { asset: code, amount } of account.opening ?? []) {
       const asset = requireAsset(store, code);
       const minor = requireAmount(amount, asset, { field: "amount" });
-      post(store, { debit: issuanceOf(store, asset), credit: requireAccount(store, account.id, "id"), asset, minor });
+      const credit = requireAccount(store, account.id, "id");
+      // The genesis is no block that a payment could link to.
+      post({ store, seq: 0, version: 1 }, { debit: issuanceOf(store, asset), credit, asset, minor });
     }
   }
 }

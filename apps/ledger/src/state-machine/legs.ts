@@ -2,13 +2,13 @@
  * Transfers with several legs, which are applied atomically. Each leg is a double entry of its own, so every asset
  * stays balanced.
  */
-import type { ApplyContext } from "narses/client";
+import type { OperationContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
 import type { Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { earlierUse, keeperOf, textsOf } from "./idempotency.ts";
 import type { TransferLegs } from "./operations.ts";
-import { balanceOf, post, requireAmount } from "./posting.ts";
+import { balanceOf, linksOf, post, requireAmount, type Entry } from "./posting.ts";
 import { putUsedKey, requireAsset } from "./records.ts";
 import { within } from "./refuse.ts";
 import { countPayment, requirePayee, requirePayer, type Posted } from "./transfers.ts";
@@ -23,7 +23,7 @@ export interface LegsPosted extends Posted {
 export function applyLegs(
   op: TransferLegs,
   caller: Caller,
-  context: ApplyContext,
+  context: OperationContext,
   digestOf: PayloadDigest,
 ): LegsPosted {
   const { store } = context;
@@ -47,19 +47,17 @@ export function applyLegs(
   );
   if (used !== undefined)
     return { replayed: true, seq: used.seq, time: used.time, balance: used.balance, balances: used.balances ?? [] };
+  const entries: Entry[] = [];
   const balances = legs.map(({ from, to, asset, minor }, i) =>
     within(`legs.${i}`, () => {
-      const debited = post(store, {
-        debit: requirePayer(store, caller, from),
-        credit: requirePayee(store, caller, to),
-        asset,
-        minor,
-      });
+      const entry = { debit: requirePayer(store, caller, from), credit: requirePayee(store, caller, to), asset, minor };
+      entries.push(entry);
+      const debited = post(context, entry);
       return formatMinor(balanceOf(debited, asset.code), asset.decimals);
     }),
   );
   const result = { seq: context.seq as number, time: context.time, balance: balances.at(-1) ?? "0", balances };
   putUsedKey(store, keeperOf(caller, digestOf), op.idempotencyKey, { payload, ...result });
   countPayment(store);
-  return { replayed: false, ...result };
+  return { replayed: false, ...result, ...linksOf(context, entries) };
 }

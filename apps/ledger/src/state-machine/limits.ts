@@ -8,6 +8,8 @@ export const ACCOUNTS_MAX = 10_000_000;
 export const INDEX_PAGE_SIZE = 64;
 /** The maximum number of entries that one `accounts` or `reservations` question may ask for. */
 export const LIST_MAX = 256;
+/** The maximum number of lookups in one `lookups` question. */
+export const LOOKUPS_MAX = 200;
 /** The maximum number of accounts that one `sum` or `audit` question adds up. */
 export const SUM_MAX = 1_024;
 export const NAME_LENGTH_MAX = 80;

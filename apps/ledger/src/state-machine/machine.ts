@@ -22,7 +22,7 @@ import {
   type AccountFrozen,
   type OverdraftSet,
 } from "./accounts.ts";
-import { payerOf } from "./admission.ts";
+import { payerOf, type AdmissionContext } from "./admission.ts";
 import { beginThirdRules, setAdmins, setNeeded, type AdminsSet, type ApprovalsSet } from "./admins.ts";
 import { callerOf, requireAdminRole, type Caller } from "./caller.ts";
 import { decide, withdrawApproval, type ApprovalWithdrawn, type Approved } from "./decisions.ts";
@@ -39,7 +39,7 @@ import type { Approve, ChangeKeys, LedgerOperation, LedgerQuestion, WithdrawAppr
 import { applyPayment, setStrict, type StrictSet } from "./orders.ts";
 import { recordKeys } from "./party-keys.ts";
 import { answer, type LedgerAnswer } from "./questions.ts";
-import { grantsOf, hasAdminRole, putStrict, strictOf } from "./records.ts";
+import { grantsOf, hasAdminRole, putStrict, strictOf, UNDATED } from "./records.ts";
 import { within } from "./refuse.ts";
 import {
   postReservation,
@@ -87,7 +87,7 @@ type DueOperation = { readonly type: "approvals.due" } | IssuerDue | Reservation
 export interface Ledger {
   /** The ledger makes new records instead of changing the ones that it reads. */
   readonly sharesValues?: boolean;
-  /** Application versions 3 to 6 begin those rules. Under the earlier versions, the state names the rules. */
+  /** Application versions 3 to 7 begin those rules. Under the earlier versions, the state names the rules. */
   readonly version?: number;
   readonly oldestVersion?: number;
   upgrade?(store: AppStore, version: number): void;
@@ -97,8 +97,8 @@ export interface Ledger {
   query(question: LedgerQuestion, context: QueryContext): LedgerAnswer;
   /** Admits managers, and keys with a role that their party has not removed. Replicas ask this only in a cluster with `reads: "application"`. */
   mayRead(publicKey: Uint8Array, context: QueryContext): boolean;
-  /** Admits the same keys, and names who pays for them. Replicas ask this only with `clients: "application"`. */
-  partyOf?(publicKey: Uint8Array, context: QueryContext): string | undefined;
+  /** Admits those and the approvers, and names who pays for them. Replicas ask this only with `clients: "application"`. */
+  partyOf?(publicKey: Uint8Array, context: AdmissionContext): string | undefined;
 }
 
 function applyOperation(
@@ -192,6 +192,11 @@ function beginSixthRules(store: AppStore): void {
   if (strict !== undefined) putStrict(store, { ...strict, hasOlderOrders: true });
 }
 
+function beginSeventhRules(store: AppStore): void {
+  setRules(store, 7);
+  if (strictOf(store) === undefined) putStrict(store, UNDATED);
+}
+
 /**
  * Creates the ledger. `hasher` must be SHA-256 on every replica. It is injected so that the ledger does not depend on a
  * host platform.
@@ -206,7 +211,8 @@ export function createLedger(hasher: Hasher): Ledger {
       if (version >= 3) beginThirdRules(store);
       if (version >= 4 && !setRules(store, 4).replayed) storeGrants(store, [], 4);
       if (version >= 5 && !setRules(store, 5).replayed) putStrict(store, false);
-      if (version >= 6) beginSixthRules(store);
+      if (version === 6 || (version > 6 && rulesOf(store) < 6)) beginSixthRules(store);
+      if (version >= 7) beginSeventhRules(store);
     },
     notices: (context) => noticesOf(context, digestOf),
     genesis: (data, store) => applyGenesis(data, store, digestOf),

@@ -287,7 +287,9 @@ export type LedgerOperation =
   | SetRules;
 
 export type LedgerQuestion =
-  | { readonly type: "account"; readonly id: string }
+  | Lookup
+  /** Rules 7: several lookups at once. An account that does not exist gets the answer null. */
+  | { readonly type: "lookups"; readonly lookups: readonly Lookup[] }
   /** Accounts in order of creation. */
   | { readonly type: "accounts"; readonly offset: number; readonly limit: number }
   | { readonly type: "assets" }
@@ -306,7 +308,13 @@ export type LedgerQuestion =
   /** Rules 2: checks the invariants over accounts offset … offset+limit−1. */
   | { readonly type: "audit"; readonly offset: number; readonly limit: number }
   /** Rules 4: the parties with their prefixes, and how many accounts each has open. */
-  | { readonly type: "grants" }
+  | { readonly type: "grants" };
+
+/** The questions that an import asks for each row or account. */
+export type Lookup =
+  | { readonly type: "account"; readonly id: string }
+  /** Rules 7: how a client or a party has used an idempotency key, if at all. */
+  | { readonly type: "used-key"; readonly keeper: string; readonly idempotencyKey: string }
   /** Rules 5: what the account has paid under the key of an order, if anything. */
   | { readonly type: "order"; readonly account: string; readonly idempotencyKey: string }
   /** Rules 6: the latest order of another run that has this account, id and content, if there is one. */

@@ -20,7 +20,7 @@ import {
   type Order,
   type OrderContent,
 } from "./order-records.ts";
-import { balanceOf, post, requireAmount } from "./posting.ts";
+import { balanceOf, linksOf, post, requireAmount } from "./posting.ts";
 import { putStrict, requireAsset, strictOf } from "./records.ts";
 import { refuse } from "./refuse.ts";
 import { applyPosting, countPayment, requirePayee, requirePayer, type Posted } from "./transfers.ts";
@@ -49,10 +49,11 @@ export const conflictText = (paid: Order, wanted: OrderContent): string =>
 function payOrder(
   op: Transfer,
   caller: Caller,
-  { store, seq, time }: ApplyContext,
+  context: OperationContext,
   layout: Layout,
   digestOf: PayloadDigest,
 ): Posted {
+  const { store, seq, time } = context;
   const { from, to, reference, memo, idempotencyKey, otherKey, unlessPaidSince = Infinity } = op;
   const asset = requireAsset(store, op.asset);
   const minor = requireAmount(op.amount, asset, { field: "amount" });
@@ -72,12 +73,13 @@ function payOrder(
   if (earlier !== undefined && earlier.time >= unlessPaidSince)
     return { replayed: true, seq: earlier.seq, time: earlier.time, balance: earlier.balance, equal };
   const debit = requirePayer(store, caller, from);
-  const debited = post(store, { debit, credit: requirePayee(store, caller, to), asset, minor });
+  const entry = { debit, credit: requirePayee(store, caller, to), asset, minor };
+  const debited = post(context, entry);
   const balance = formatMinor(balanceOf(debited, asset.code), asset.decimals);
   putOrder(store, layout, from, idempotencyKey, { seq, time, balance, to, asset: asset.code, amount, reference, memo });
   others?.record(store, { seq, time });
   countPayment(store);
-  const posted = { replayed: false, seq, time, balance };
+  const posted = { replayed: false, seq, time, balance, ...linksOf(context, [entry]) };
   return earlier !== undefined && time - earlier.time < RECENT_RUN_MS ? { ...posted, equal } : posted;
 }
 

@@ -5,6 +5,7 @@
  */
 import type { AppStore } from "narses/client";
 import { formatMinor, MINOR_MAX, parseAmount } from "../amount.ts";
+import { behavioursOf } from "./behaviours.ts";
 import { accountOf, putAccount, type Account, type Asset } from "./records.ts";
 import { refuse } from "./refuse.ts";
 
@@ -111,11 +112,37 @@ function requireSound(account: Account, { code }: Asset): void {
   refuse("INVARIANT_BROKEN", text, { invariant: "covered", account: account.id, asset: code });
 }
 
-/** Moves `minor` from one account to another and returns the debited account as it now stands. */
-export function post(
-  store: AppStore,
-  entry: { readonly debit: Account; readonly credit: Account; readonly asset: Asset; readonly minor: bigint },
-): Account {
+/** The part of a result that links each account to its earlier payments. */
+export interface Linked {
+  /**
+   * Rules 7: for each movement, the `lastBlock` that its payer had before it, and then that of its payee. It is null if
+   * the account had no payment under these rules yet. A replay has no links.
+   */
+  readonly earlier?: readonly (number | null)[] | undefined;
+}
+
+export interface Entry {
+  readonly debit: Account;
+  readonly credit: Account;
+  readonly asset: Asset;
+  readonly minor: bigint;
+}
+
+interface Place {
+  readonly store: AppStore;
+  readonly seq: number;
+  readonly version: number;
+}
+
+/** Returns the links of an operation's entries, which must be those that it has passed to {@link post}. */
+export function linksOf(place: Pick<Place, "version">, entries: readonly Pick<Entry, "debit" | "credit">[]): Linked {
+  if (!behavioursOf(place).linksPayments || entries.length === 0) return {};
+  return { earlier: entries.flatMap(({ debit, credit }) => [debit.lastBlock ?? null, credit.lastBlock ?? null]) };
+}
+
+/** Moves `minor` from one account to another and returns the debited account with its new balance. */
+export function post(place: Place, entry: Entry): Account {
+  const { store, seq } = place;
   const { asset, minor } = entry;
   if (entry.debit.id === entry.credit.id)
     refuse("SAME_ACCOUNT", `to: ${entry.credit.id} is also the account that pays; name another one`, {
@@ -127,8 +154,9 @@ export function post(
   const credited = withBalance(entry.credit, asset, balanceOf(entry.credit, asset.code) + minor);
   requireSound(debited, asset);
   requireSound(credited, asset);
-  putAccount(store, debited);
-  putAccount(store, credited);
+  const { linksPayments } = behavioursOf(place);
+  putAccount(store, linksPayments ? { ...debited, lastBlock: seq } : debited);
+  putAccount(store, linksPayments ? { ...credited, lastBlock: seq } : credited);
   return debited;
 }
 

@@ -2,7 +2,7 @@
  * The read-only questions and their answers, with amounts as decimal text. Any client whose requests the cluster
  * accepts may ask them.
  */
-import { assertNever, type AppReader, type QueryContext } from "narses/client";
+import { assertNever, toHex, type AppReader, type QueryContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
 import { behavioursOf } from "./behaviours.ts";
 import type { PayloadDigest } from "./digest.ts";
@@ -29,6 +29,7 @@ import {
   requireReservation,
   reservationCount,
   strictOf,
+  usedKeyOf,
   type Approvals,
   type Asset,
   type Grant,
@@ -61,6 +62,8 @@ export interface AccountAnswer {
   readonly formerOwners?: readonly string[] | undefined;
   /** Rules 6: the party of the owner key, if it has one. */
   readonly party?: string | undefined;
+  /** Rules 7: the block of the account's last payment, or 0 if it had none. It is absent until these rules know it. */
+  readonly lastBlock?: number | undefined;
 }
 export interface AccountsAnswer {
   readonly accounts: readonly AccountAnswer[];
@@ -95,7 +98,7 @@ export interface SummaryAnswer {
   readonly accounts: number;
   readonly transfers: number;
   readonly assets: readonly AssetAnswer[];
-  /** When the ledger became strict. Absent if it is not. */
+  /** When the ledger became strict, or `UNDATED`. Absent if it is not. */
   readonly strict?: Moment | undefined;
 }
 export interface ReservationAnswer {
@@ -143,7 +146,13 @@ export interface OrderAnswer {
 export interface EqualOrderAnswer {
   readonly equal: EqualOrder | null;
 }
+export interface UsedKeyAnswer {
+  /** `payload` is the digest of the payment, in hex. */
+  readonly used: (Moment & { readonly payload: string }) | null;
+}
 export type LedgerAnswer =
+  | readonly (LedgerAnswer | null)[]
+  | UsedKeyAnswer
   | EqualOrderAnswer
   | OrderAnswer
   | RunAnswer
@@ -184,6 +193,7 @@ function describeAccount(store: AppReader, id: string, version: number): Account
     ...(account.closed === true && { closed: true }),
     ...(account.formerOwners !== undefined && { formerOwners: account.formerOwners }),
     ...(party !== undefined && { party }),
+    ...(account.lastBlock !== undefined && { lastBlock: account.lastBlock }),
   };
 }
 
@@ -295,12 +305,19 @@ function equalOrder(
   return new EqualOrders(store, layout, { from, idempotencyKey, otherKey, content }, digestOf).latest();
 }
 
-export function answer(
-  question: LedgerQuestion,
-  { store, time, version = 1 }: QueryContext,
-  digestOf: PayloadDigest,
-): LedgerAnswer {
+export function answer(question: LedgerQuestion, context: QueryContext, digestOf: PayloadDigest): LedgerAnswer {
+  const { store, time, version = 1 } = context;
   switch (question.type) {
+    case "lookups":
+      return question.lookups.map((lookup) =>
+        lookup.type === "account" && accountOf(store, lookup.id) === undefined
+          ? null
+          : answer(lookup, context, digestOf),
+      );
+    case "used-key": {
+      const used = usedKeyOf(store, question.keeper, question.idempotencyKey);
+      return { used: used === undefined ? null : { payload: toHex(used.payload), seq: used.seq, time: used.time } };
+    }
     case "account":
       return describeAccount(store, question.id, version);
     case "accounts":

@@ -13,6 +13,7 @@ export const LEDGER_CODES = {
   ACCOUNT_NOT_EMPTY: "the account cannot be closed while it has a balance or a reservation",
   ACCOUNT_DISPUTED: "the account lies under the prefix of a party that does not own it, so it cannot be paid",
   ACCOUNT_RESERVED: "the issuance account of an asset takes part in issue and redeem only",
+  IBAN_INVALID: "the id of a new account is an IBAN with wrong check digits",
   ASSET_UNKNOWN: "no such asset",
   ASSET_EXISTS: "an asset with this code exists with other properties",
   SAME_ACCOUNT: "a transfer needs two different accounts",

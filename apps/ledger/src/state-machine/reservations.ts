@@ -9,7 +9,7 @@ import { actsFor, requireActive, requireNotFrozen, type Caller } from "./caller.
 import type { PayloadDigest } from "./digest.ts";
 import { earlierUse, keeperOf, textsOf } from "./idempotency.ts";
 import type { PostReservation, Reserve, VoidReservation } from "./operations.ts";
-import { availableOf, balanceOf, post, requireAmount, requireCover, withReserved } from "./posting.ts";
+import { availableOf, balanceOf, linksOf, post, requireAmount, requireCover, withReserved } from "./posting.ts";
 import {
   memberOf,
   putAccount,
@@ -217,17 +217,14 @@ export function postReservation(op: PostReservation, caller: Caller, context: Op
   }
   requireNotFrozen(requireAccount(store, held.from, "from"), "from");
   release(store, held);
-  const debited = post(store, {
-    debit: requireAccount(store, held.from, "from"),
-    credit: requirePayee(store, caller, held.to),
-    asset,
-    minor,
-  });
+  const debit = requireAccount(store, held.from, "from");
+  const entry = { debit, credit: requirePayee(store, caller, held.to), asset, minor };
+  const debited = post(context, entry);
   const balance = formatMinor(balanceOf(debited, asset.code), asset.decimals);
   putReservation(store, reservation, { ...held, end: { how: "posted", seq, time, minor: minor.toString(), balance } });
   context.cancel(timerOf(reservation));
   countPayment(store);
-  return { replayed: false, seq, time, balance, ...posted };
+  return { replayed: false, seq, time, balance, ...posted, ...linksOf(context, [entry]) };
 }
 
 export function voidReservation(

@@ -10,6 +10,8 @@
  *   5  Adds grants of IBANs, revisions of the grants, and the choice of a strict ledger (see `orders.ts`).
  *   6  Lets a party own its accounts and manage its keys (see `party-keys.ts`), and compares an order with those of
  *      other runs (see `equal-orders.ts`). Orders share records, and a key without roles is no member any more.
+ *   7  Makes every ledger strict, checks IBANs, links each account's payments (see `posting.ts`), answers many questions
+ *      at once, and admits the keys that can replace lost admins.
  *
  * One admin may switch from 1 to 2. Each later version begins with a reconfiguration to that application version,
  * because one party must not be able to split replicas that run different releases.
@@ -17,8 +19,8 @@
 import type { AppReader, AppStore } from "narses/client";
 
 /** The latest version. */
-export const RULES = 6;
-export type Rules = 1 | 2 | 3 | 4 | 5 | typeof RULES;
+export const RULES = 7;
+export type Rules = 1 | 2 | 3 | 4 | 5 | 6 | typeof RULES;
 
 const KEY = "rules";
 

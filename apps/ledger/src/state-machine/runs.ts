@@ -6,7 +6,7 @@ import type { ApplyContext, AppReader } from "narses/client";
 import { requireOwner, type Caller } from "./caller.ts";
 import { RECENT_RUN_MS } from "./limits.ts";
 import type { BeginRun, RunFile } from "./operations.ts";
-import { putRun, requireAccount, runOf } from "./records.ts";
+import { putRun, putStrict, requireAccount, runOf, strictOf, UNDATED } from "./records.ts";
 import { refuse } from "./refuse.ts";
 
 export interface RunAnswer {
@@ -39,5 +39,6 @@ export function beginRun(op: BeginRun, caller: Caller, { store, seq, time }: App
   const { objection } = examineRun(store, op, time);
   if (objection !== undefined) refuse(objection.code, objection.message, { field: "run" });
   putRun(store, op, { seq, time });
+  if (caller.behaviours.datesStrictness && strictOf(store)?.seq === UNDATED.seq) putStrict(store, { seq, time });
   return { begun: true, hasOtherIds: false };
 }

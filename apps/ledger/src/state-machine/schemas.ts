@@ -28,6 +28,7 @@ import {
   ADMINS_NAMED_MAX,
   LEGS_MAX,
   LIST_MAX,
+  LOOKUPS_MAX,
   MEMBERS_MAX,
   OPENING_MAX,
   RESERVATION_SECONDS_MAX,
@@ -246,6 +247,7 @@ const OPERATIONS_BY_RULES = {
   4: FOURTH_OPERATIONS,
   5: FIFTH_OPERATIONS,
   6: SIXTH_OPERATIONS,
+  7: SIXTH_OPERATIONS,
 };
 const ADMIN_OPERATIONS_BY_RULES: Readonly<Record<Rules, Schemas<AdminOperation>>> = {
   1: {},
@@ -254,6 +256,7 @@ const ADMIN_OPERATIONS_BY_RULES: Readonly<Record<Rules, Schemas<AdminOperation>>
   4: { ...THIRD_ADMIN_OPERATIONS, "grants.set": SET_GRANTS },
   5: { ...THIRD_ADMIN_OPERATIONS, ...FIFTH_DECISIONS },
   6: { ...THIRD_ADMIN_OPERATIONS, ...SIXTH_DECISIONS },
+  7: { ...THIRD_ADMIN_OPERATIONS, ...SIXTH_DECISIONS },
 };
 
 const page = (max: number): { offset: z.ZodNumber; limit: z.ZodNumber } => ({
@@ -261,9 +264,11 @@ const page = (max: number): { offset: z.ZodNumber; limit: z.ZodNumber } => ({
   limit: integer(1, max),
 });
 
+const ACCOUNT = z.strictObject({ type: z.literal("account"), id: accountId });
+
 /** The questions of rules 1 (release 0.1). Like `FIRST_OPERATIONS`, they must not change. */
 const FIRST_QUESTIONS: Schemas<LedgerQuestion> = {
-  account: z.strictObject({ type: z.literal("account"), id: accountId }),
+  account: ACCOUNT,
   accounts: z.strictObject({ type: z.literal("accounts"), ...page(LIST_MAX) }),
   assets: z.strictObject({ type: z.literal("assets") }),
   member: z.strictObject({ type: z.literal("member"), publicKey }),
@@ -298,13 +303,31 @@ const FIFTH_QUESTIONS = {
   run: z.strictObject({ type: z.literal("run"), ...runFile }),
 };
 
+const SIXTH_QUESTIONS = {
+  ...FIFTH_QUESTIONS,
+  "equal-order": z.strictObject({ type: z.literal("equal-order"), ...order }),
+};
+
+const USED_KEY = z.strictObject({ type: z.literal("used-key"), keeper: idempotencyKey, idempotencyKey });
+const lookup = z.discriminatedUnion(
+  "type",
+  [ACCOUNT, USED_KEY, FIFTH_QUESTIONS.order, FIFTH_QUESTIONS.run, SIXTH_QUESTIONS["equal-order"]],
+  { error: "must be a question of the type account, used-key, order, run or equal-order" },
+);
+const SEVENTH_QUESTIONS = {
+  ...SIXTH_QUESTIONS,
+  "used-key": USED_KEY,
+  lookups: z.strictObject({ type: z.literal("lookups"), lookups: listOf(lookup, LOOKUPS_MAX) }),
+};
+
 const QUESTIONS_BY_RULES: Readonly<Record<Rules, Schemas<LedgerQuestion>>> = {
   1: FIRST_QUESTIONS,
   2: SECOND_QUESTIONS,
   3: SECOND_QUESTIONS,
   4: FOURTH_QUESTIONS,
   5: FIFTH_QUESTIONS,
-  6: { ...FIFTH_QUESTIONS, "equal-order": z.strictObject({ type: z.literal("equal-order"), ...order }) },
+  6: SIXTH_QUESTIONS,
+  7: SEVENTH_QUESTIONS,
 };
 
 function schemaFor<T>(schemas: Schemas<T>, value: unknown): z.ZodType<T> | undefined {

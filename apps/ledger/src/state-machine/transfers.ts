@@ -1,12 +1,12 @@
 /** The operations that move money: transfer, issue and redeem. Each is applied at most once per idempotency key. */
-import type { ApplyContext, AppStore } from "narses/client";
+import type { AppStore, OperationContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
 import { requireIssuer, requireNotClosed, requireOwner, requireNotFrozen, type Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { requireUndisputed } from "./grants.ts";
 import { earlierUse, keeperOf, textsOf } from "./idempotency.ts";
 import type { Issue, Redeem, Transfer } from "./operations.ts";
-import { balanceOf, issuanceOf, post, requireAmount } from "./posting.ts";
+import { balanceOf, issuanceOf, linksOf, post, requireAmount, type Linked } from "./posting.ts";
 import {
   countersOf,
   putCounters,
@@ -19,7 +19,7 @@ import {
 import { refuse } from "./refuse.ts";
 
 /** The result of a payment. A replay returns the original result with `replayed` set. */
-export interface Posted {
+export interface Posted extends Linked {
   readonly replayed: boolean;
   /** Slot and agreed time (Unix milliseconds) at which the payment was applied. */
   readonly seq: number;
@@ -93,7 +93,7 @@ function entryOf(op: Transfer | Issue | Redeem, asset: Asset, caller: Caller, st
 export function applyPosting(
   op: Transfer | Issue | Redeem,
   caller: Caller,
-  context: ApplyContext,
+  context: OperationContext,
   digestOf: PayloadDigest,
 ): Posted {
   const { store } = context;
@@ -111,12 +111,12 @@ export function applyPosting(
   const used = earlierUse(store, caller, { idempotencyKey: op.idempotencyKey, payload, payer }, digestOf);
   if (used !== undefined) return { replayed: true, seq: used.seq, time: used.time, balance: used.balance };
   const entry = entryOf(op, asset, caller, store);
-  const debited = post(store, { debit: entry.debit, credit: entry.credit, asset, minor });
+  const debited = post(context, { debit: entry.debit, credit: entry.credit, asset, minor });
   const reported =
     entry.report === "debit" ? balanceOf(debited, asset.code) : balanceOf(entry.credit, asset.code) + minor;
   const { seq, time } = context;
   const balance = formatMinor(reported, asset.decimals);
   putUsedKey(store, keeperOf(caller, digestOf), op.idempotencyKey, { payload, seq, time, balance });
   countPayment(store);
-  return { replayed: false, seq, time, balance };
+  return { replayed: false, seq, time, balance, ...linksOf(context, [entry]) };
 }

@@ -21,6 +21,8 @@ import {
 } from "@narses/cli";
 import type { LedgerClient } from "../../client/ledger-client.ts";
 import { readProvenAccount } from "../../client/proven-account.ts";
+import { openReader } from "../../client/reader.ts";
+import { hasMistypedIban } from "../../iban.ts";
 import type { AccountAnswer } from "../../state-machine/questions.ts";
 import type { Opening } from "../../state-machine/operations.ts";
 import { administer } from "../administer.ts";
@@ -51,6 +53,14 @@ async function create(
     checkAsset(flags.asset);
     opening = [{ asset: flags.asset, amount: flags.opening }];
   }
+  // Rules before 7 would open it.
+  if (hasMistypedIban(id))
+    throw new CommandError(
+      "IBAN_INVALID",
+      EXIT.refused,
+      `the check digits of the IBAN in ${id} are wrong; correct the typo`,
+      { field: "id" },
+    );
   return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await administer(ledger, {
       type: "account.create",
@@ -75,10 +85,11 @@ async function list(
   _args: readonly (string | undefined)[],
   flags: ClientFlags & { readonly limit: number },
 ): Promise<undefined> {
-  return withLedger(context, flags, async ({ ledger }) => {
-    const { result: first } = await ledger.ask({ type: "accounts", offset: 0, limit: 1 });
+  return withLedger(context, flags, async (connection) => {
+    const reader = await openReader(connection, context.signal);
+    const first = await reader.ask({ type: "accounts", offset: 0, limit: 1 });
     const accounts: AccountAnswer[] = [];
-    for await (const account of ledger.accounts()) {
+    for await (const account of reader.accounts()) {
       if (accounts.length === flags.limit) break;
       accounts.push(account);
     }

@@ -20,7 +20,7 @@ import {
 import { ADMINS_NAMED_MAX } from "../../state-machine/limits.ts";
 import type { SetAdmins } from "../../state-machine/operations.ts";
 import { pendingOperation, submitApproval } from "../administer.ts";
-import { requireThirdRules, withConnection } from "../connection.ts";
+import { requireRules, withConnection } from "../connection.ts";
 
 interface Flags extends ClientFlags {
   readonly admin?: readonly string[];
@@ -53,7 +53,8 @@ async function set({ output, signal }: CommandContext, _args: unknown, flags: Fl
     flags,
     { signal, note: output.note, acceptsReplicaKey: true },
     async ({ ledger, epochs, publicKey }) => {
-      const current = await requireThirdRules(ledger);
+      await requireRules(ledger, 3, "admins set");
+      const { result: current } = await ledger.ask({ type: "approvals" });
       const { cluster } = epochs.current;
       const { admins, needed } =
         flags.pending === undefined

@@ -18,7 +18,7 @@ import { approvalCommand, spelledOut } from "../../state-machine/approval-comman
 import { payloadDigest } from "../../state-machine/digest.ts";
 import { describeOperation } from "../../state-machine/operations.ts";
 import { administer, approvalId } from "../administer.ts";
-import { requireThirdRules, withConnection, withLedger } from "../connection.ts";
+import { requireRules, withConnection, withLedger } from "../connection.ts";
 
 type Args = readonly (string | undefined)[];
 
@@ -78,7 +78,8 @@ async function set(context: CommandContext, args: Args, flags: ClientFlags): Pro
 async function withdraw({ output, signal }: CommandContext, args: Args, flags: ClientFlags): Promise<undefined> {
   const id = argument(args, 0);
   await withConnection(flags, { signal, note: output.note, acceptsReplicaKey: true }, async ({ ledger, publicKey }) => {
-    const { pending } = await requireThirdRules(ledger);
+    await requireRules(ledger, 3, "approvals withdraw");
+    const { pending } = (await ledger.ask({ type: "approvals" })).result;
     const own = pending.find(({ operation, by }) => approvalId(operation) === id && by.includes(publicKey));
     const submitted = own && (await ledger.submit({ type: "approval.withdraw", operation: own.operation }));
     if (submitted?.result.withdrawn !== true) {

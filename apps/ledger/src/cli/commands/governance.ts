@@ -17,11 +17,9 @@ import {
   type Runner,
 } from "@narses/cli";
 import { PRODUCT } from "../product.ts";
-import { SWITCH_RULES } from "../../state-machine/notices.ts";
 import { ROLES, type Role } from "../../state-machine/operations.ts";
-import { RULES } from "../../state-machine/rules.ts";
 import { administer, submitApproval } from "../administer.ts";
-import { withLedger } from "../connection.ts";
+import { requireRules, withLedger } from "../connection.ts";
 
 type Args = readonly (string | undefined)[];
 
@@ -147,27 +145,13 @@ async function showMember(context: CommandContext, args: Args, flags: ClientFlag
   });
 }
 
-async function becomeStrict(context: CommandContext, flags: ClientFlags): Promise<undefined> {
+async function upgrade(context: CommandContext, _args: Args, flags: ClientFlags): Promise<undefined> {
   return withLedger(context, flags, async ({ ledger }) => {
+    // Imports need rules 6 too, and the plan that brings them makes the ledger strict anyway.
+    await requireRules(ledger, 6, "a strict ledger");
     const { result, seq } = await administer(ledger, { type: "strict.set" });
     const text = result.replayed ? "the ledger is already strict" : `the ledger is strict from block ${seq} on`;
     context.output.result({ ...result, strict: true, block: seq }, text);
-  });
-}
-
-async function upgrade(
-  context: CommandContext,
-  _args: Args,
-  flags: ClientFlags & { readonly strict?: boolean },
-): Promise<undefined> {
-  if (flags.strict === true) return becomeStrict(context, flags);
-  return withLedger(context, flags, async (connection) => {
-    const { result, seq } = await connection.ledger.submit({ type: "rules.set", rules: 2 });
-    if (result.rules < RULES) context.output.note(`rules ${RULES} begin with a reconfiguration: ${SWITCH_RULES}`);
-    const text = result.replayed
-      ? `the ledger already follows version ${result.rules} of its rules`
-      : `the ledger follows version ${result.rules} of its rules from block ${seq} on`;
-    context.output.result({ ...result, block: seq }, text);
   });
 }
 
@@ -213,7 +197,7 @@ export function addMember(member: Command, runner: Runner): void {
       return creating()?.getOptionValue("manager") === true ? ["manager.key"] : [];
     },
   });
-  creating()?.option("--manager", "also create manager.key, which adds and removes the party's keys under rules 6");
+  creating()?.option("--manager", "also create manager.key, which adds and removes the party's keys");
   const set = member
     .command("set <PUBLIC_KEY>")
     .description("set the roles of a key (admins only); without --role, the key loses all its roles")
@@ -235,6 +219,6 @@ export function addMember(member: Command, runner: Runner): void {
 }
 
 export function addUpgrade(command: Command, runner: Runner): void {
-  command.option("--strict", "make the ledger strict for good, as init --strict does");
+  command.option("--strict", "make the ledger strict for good (default)");
   runner.run(examples(addClusterOptions(command, { signs: true }), ["narses-ledger upgrade --strict"]), upgrade);
 }

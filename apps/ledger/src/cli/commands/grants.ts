@@ -20,14 +20,14 @@ import {
 } from "@narses/cli";
 import * as z from "zod";
 import type { LedgerClient } from "../../client/ledger-client.ts";
+import { openReader } from "../../client/reader.ts";
 import { parties as partiesSchema, revision as revisionSchema } from "../../state-machine/fields.ts";
 import { claimantOf, grantOf, grantsProblem, isIbanPrefix } from "../../state-machine/names.ts";
-import { SWITCH_RULES } from "../../state-machine/notices.ts";
 import type { Party, SetGrants } from "../../state-machine/operations.ts";
 import type { GrantsAnswer, PartyAnswer } from "../../state-machine/questions.ts";
 import { firstProblem } from "../../state-machine/schemas.ts";
 import { administer, pendingOperation } from "../administer.ts";
-import { requireSixthRules, rulesOfLedger, withLedger } from "../connection.ts";
+import { requireRules, rulesOfLedger, withLedger, type Connection } from "../connection.ts";
 import {
   addGrantOptions,
   collect,
@@ -108,12 +108,9 @@ async function reportChanges(
   parties: readonly Party[],
 ): Promise<Record<"removes" | "adds", readonly string[]>> {
   const { result } = await ledger.ask({ type: "grants" });
-  if (result.revision === undefined && parties.some(({ prefixes }) => prefixes.some(isIbanPrefix))) {
-    const text = `a prefix of IBANs needs rules 5. Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}`;
-    throw new CommandError("RULES_OLD", EXIT.refused, text, {});
-  }
+  if (parties.some(({ prefixes }) => prefixes.some(isIbanPrefix))) await requireRules(ledger, 5, "a prefix of IBANs");
   const need = needOfSixthRules(parties);
-  if (need !== undefined) await requireSixthRules(ledger, need);
+  if (need !== undefined) await requireRules(ledger, 6, need);
   const before = rightsOf(result.parties);
   const after = rightsOf(parties);
   const removes = [...before.filter((right) => !after.includes(right)), ...endedKeys(result.parties, parties)];
@@ -123,11 +120,15 @@ async function reportChanges(
   return { removes, adds };
 }
 
-async function conflictsOf(ledger: LedgerClient, parties: readonly Party[]): Promise<readonly Conflict[]> {
+async function conflictsOf(
+  { signal }: CommandContext,
+  connection: Connection,
+  parties: readonly Party[],
+): Promise<readonly Conflict[]> {
   const grants = parties.map(grantOf);
   const conflicts: Conflict[] = [];
   if (grants.length === 0) return conflicts;
-  for await (const account of ledger.accounts()) {
+  for await (const account of (await openReader(connection, signal)).accounts()) {
     const claimant = account.closed === true ? undefined : claimantOf(grants, account, () => account.party);
     if (claimant !== undefined) conflicts.push({ id: account.id, owner: account.owner, party: claimant.name });
   }
@@ -163,14 +164,16 @@ async function plan(
   const file = argument(args, 0);
   requireNewFile(file);
   const members = await Promise.all((flags.member ?? []).map((path) => loadMember(path)));
-  return withLedger(context, flags, async ({ ledger }) => {
+  return withLedger(context, flags, async (connection) => {
+    const { ledger } = connection;
     const { result } = await ledger.ask({ type: "grants" });
     const replaces = (await isStrict(ledger)) ? result.revision : undefined;
     const current = result.parties.map(({ accounts: _, activeKeys: __, ...party }) => party);
     const rules = members.length === 0 ? 0 : await rulesOfLedger(ledger);
     const joining = members.map((member) => partyOf(member, rules));
-    const parties = withGrants(withManagers([...current, ...joining], flags.manager), flags);
-    const conflicts = await conflictsOf(ledger, parties);
+    const named = withManagers([...current, ...joining], flags.manager);
+    const parties = withGrants(named, flags, joining);
+    const conflicts = await conflictsOf(context, connection, parties);
     writeFileSync(file, `${JSON.stringify({ replaces, parties }, null, 2)}\n`, { flag: "wx", flush: true });
     const next = `Wrote ${visible(file)}. Enough admins must now run: narses-ledger grants approve ${visible(file)}`;
     context.output.result({ file, parties, conflicts }, `${describe(parties, conflicts)}\n\n${next}`);
@@ -186,11 +189,12 @@ function proposalIn(file: string | undefined, { pending }: ProposalFlags): Omit<
 
 async function show(context: CommandContext, [file]: Arguments, flags: ProposalFlags): Promise<undefined> {
   const written = proposalIn(file, flags);
-  return withLedger(context, flags, async ({ ledger }) => {
+  return withLedger(context, flags, async (connection) => {
+    const { ledger } = connection;
     const proposed =
       flags.pending === undefined ? written : await pendingOperation(ledger, "grants.set", flags.pending);
     const { parties } = proposed ?? (await ledger.ask({ type: "grants" })).result;
-    const conflicts = await conflictsOf(ledger, parties);
+    const conflicts = await conflictsOf(context, connection, parties);
     context.output.result({ parties, conflicts }, describe(parties, conflicts));
   });
 }
@@ -199,9 +203,10 @@ async function approve(context: CommandContext, [file]: Arguments, flags: Propos
   const written = proposalIn(file, flags);
   const { pending = "" } = flags;
   if (written === undefined && pending === "") throw usage("name the file of the grants, or pass --pending", "file");
-  return withLedger(context, flags, async ({ ledger }) => {
+  return withLedger(context, flags, async (connection) => {
+    const { ledger } = connection;
     const { parties, replaces: planned } = written ?? (await pendingOperation(ledger, "grants.set", pending));
-    const conflicts = await conflictsOf(ledger, parties);
+    const conflicts = await conflictsOf(context, connection, parties);
     context.output.note(describe(parties, conflicts));
     const changes = await reportChanges(context, ledger, parties);
     // A file without a revision can only be a strict ledger's first grants. A pending proposal must stay as it is.

@@ -1,5 +1,6 @@
 /** `import` validates a whole payment file and then applies each payment once. */
-import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
 import { basename, resolve } from "node:path";
 import { visible } from "@narses/admin";
 import {
@@ -22,43 +23,45 @@ import {
   type Runner,
 } from "@narses/cli";
 import { formatForPeople } from "../../amount.ts";
+import { openReader } from "../../client/reader.ts";
 import { FORMATS, type PaymentFormat } from "../../csv/formats.ts";
 import { readMapping, type Mapping } from "../../csv/mapping.ts";
 import { CSV_BYTES_MAX } from "../../csv/parse.ts";
 import { PROBLEMS_SHOWN_MAX } from "../../csv/payment-table.ts";
 import { formatProblem, type LineProblem } from "../../csv/problem.ts";
 import { isEncoding } from "../../csv/text.ts";
-import { NEW_ACCOUNTS, type NewAccounts } from "../../import/accounts.ts";
-import { OPENING_BALANCE, payFile, prepareFile, type PaidFile, type PreparedFile } from "../../import/file.ts";
+import { payFile, prepareFile, type PaidFile, type PreparedFile } from "../../import/file.ts";
 import type { ImportProgress } from "../../import/importer.ts";
-import { BY_CONTENT, partsOfKey, shortDigest, transferOf, type ImportPlan } from "../../import/plan.ts";
+import { NEW_ACCOUNTS, type NewAccounts } from "../../import/new-accounts.ts";
+import { accountsIn, movesSupply, partsOfKey, shortDigest, transferOf } from "../../import/plan.ts";
 import { expectedResults, resultsCsv } from "../../import/results.ts";
 import { receiptCollector } from "../../receipts/collector.ts";
 import { beginReceipts, endReceipts, isLeftBy, isUnfinished } from "../../receipts/unfinished.ts";
-import { ISSUANCE_PREFIX } from "../../state-machine/accounts.ts";
 import { withConnection, type Connection } from "../connection.ts";
 import {
-  guessesIn,
+  notDueText,
   previewOf,
   previewText,
-  remarksIn,
+  tally,
   sumLines,
   summaryText,
   type Preview,
+  type Tally,
 } from "../import-summary.ts";
 import { checkAmount } from "../values.ts";
 import { proposeMapping } from "./import-guess.ts";
 
 interface ImportFlags extends ClientFlags {
-  readonly asset: string;
+  readonly asset?: string;
   readonly openingBalance?: string;
-  readonly newAccounts: NewAccounts;
+  readonly newAccounts?: NewAccounts;
   readonly format?: PaymentFormat["name"];
   readonly encoding?: string;
   readonly map?: string;
   readonly guess?: boolean;
   readonly overdrafts?: boolean;
-  readonly batchId: string;
+  readonly issue?: boolean;
+  readonly batchId?: string;
   readonly dryRun?: boolean;
   readonly receipts?: string;
   readonly results?: string;
@@ -80,16 +83,16 @@ function readFile(file: string): Uint8Array {
   return readFileSync(file);
 }
 
-function showWarnings(output: Output, file: string, warnings: readonly LineProblem[]): void {
+function showWarnings(output: Output, file: string, warnings: readonly LineProblem[], all = warnings.length): void {
   for (const warning of warnings.slice(0, PROBLEMS_SHOWN_MAX)) output.note(`warning: ${formatProblem(file, warning)}`);
-  if (warnings.length > PROBLEMS_SHOWN_MAX)
-    output.note(`… and ${plural(warnings.length - PROBLEMS_SHOWN_MAX, "more warning")}`);
+  if (all > PROBLEMS_SHOWN_MAX) output.note(`… and ${plural(all - PROBLEMS_SHOWN_MAX, "more warning")}`);
 }
 
+const showRemarks = (output: Output, file: string, { remarks, remarked }: Tally): void =>
+  showWarnings(output, file, remarks, remarked);
+
 /** Checks the key's rights before anything is submitted, so that one error replaces a refusal for every account. */
-async function requireRights(connection: Connection, plan: ImportPlan): Promise<void> {
-  const { ledger, publicKey } = connection;
-  const { result: membership } = await ledger.ask({ type: "member", publicKey });
+function requireRights(publicKey: string, { plan, assets, rights: { membership } }: PreparedFile): void {
   if ((membership.member?.roles.length ?? 0) === 0) {
     throw new CommandError(
       "NOT_A_MEMBER",
@@ -114,20 +117,19 @@ async function requireRights(connection: Connection, plan: ImportPlan): Promise<
       { field: "key" },
     );
   const issued = plan.payments
-    .filter(({ from, to, asset }) => [from, to].includes(ISSUANCE_PREFIX + asset))
+    .filter((payment) => movesSupply(payment) && !plan.paid.has(payment))
     .map(({ asset }) => asset);
   const needed = new Set([
     ...issued,
     ...plan.accounts.flatMap((account) => account.opening?.map((opening) => opening.asset) ?? []),
   ]);
-  const { result: assets } = await ledger.ask({ type: "assets" });
-  const foreign = assets.assets.find((asset) => needed.has(asset.code) && asset.issuer !== publicKey);
+  const foreign = assets.find((asset) => needed.has(asset.code) && asset.issuer !== publicKey);
   if (foreign !== undefined) {
     throw new CommandError(
       "NOT_ALLOWED",
       EXIT.refused,
       `this import issues or redeems ${foreign.code}, which needs the key of its issuer ${foreign.issuer.slice(0, 16)}…; ` +
-        "pass that key with --key, or pass --opening-balance 0 to open empty accounts",
+        "pass that key with --key, or open empty accounts with --new-accounts alone",
       { field: "key", asset: foreign.code },
     );
   }
@@ -174,6 +176,7 @@ async function execute(
       signal: context.signal,
       timeoutMs: Math.max(flags.timeout, 120) * 1_000,
       onProgress: showProgress(context.output),
+      wantsReceipts: flags.receipts !== undefined,
       // A receipt is filed under the id in its idempotency key. An earlier import may have spelt the id differently.
       onPayment:
         flags.receipts === undefined
@@ -184,15 +187,16 @@ async function execute(
   } finally {
     receipts.close();
   }
-  const sums = await sumLines(ledger, plan.totals);
+  const sums = await sumLines(await openReader(connection, context.signal), plan.totals);
   const { report, rows } = paid;
   const { refused } = report;
   if (flags.results !== undefined)
-    writeFileSync(flags.results, resultsCsv(plan.batchId, rows), { flag: "wx", flush: true });
+    await writeFile(flags.results, resultsCsv(plan.batchId, rows), { flag: "wx", flush: true });
   if (flags.receipts !== undefined) endReceipts(flags.receipts);
-  if (flags.reportOnly !== true) showWarnings(context.output, file, [...guessesIn(rows), ...remarksIn(rows)]);
+  const counts = tally(rows);
+  if (flags.reportOnly !== true) showRemarks(context.output, file, counts);
   const { refused: _, ...numbers } = report;
-  const payments = rows.length;
+  const payments = prepared.payments.length;
   const value = {
     file,
     batchId: plan.batchId,
@@ -202,11 +206,11 @@ async function execute(
     refusals: refused
       .slice(0, PROBLEMS_SHOWN_MAX)
       .map(({ payment, code, message }) => ({ line: payment.line, id: payment.id, code, message })),
+    notDue: counts.notDue,
     sums,
     ...preview,
-    rows,
   };
-  context.output.result(value, summaryText({ file, results: rows, plan, report, sums }, context.output));
+  context.output.resultWithRows(value, rows, summaryText({ file, counts, plan, report, sums }, context.output));
   return report.applied + report.replayed < payments ? EXIT.refused : EXIT.ok;
 }
 
@@ -219,7 +223,7 @@ function loadMapping(path: string | undefined): Mapping | undefined {
 
 function checkFlags(flags: ImportFlags): void {
   checkAmount(flags.openingBalance ?? "0", "--opening-balance", { zeroAllowed: true });
-  if (!/^\P{C}{1,48}$/u.test(flags.batchId))
+  if (flags.batchId !== undefined && !/^\P{C}{1,48}$/u.test(flags.batchId))
     throw usage("--batch-id must have 1 to 48 printable characters", "batch-id");
   if (flags.encoding !== undefined && !isEncoding(flags.encoding))
     throw usage(
@@ -240,7 +244,7 @@ function dryRun(context: CommandContext, { file, prepared, preview }: Work): Exi
   const total = [...plan.totals]
     .map(([asset, minor]) => `${formatForPeople(minor, decimals.get(asset) ?? 0)} ${asset}`)
     .join(", ");
-  const accounts = new Set(parsed.payments.flatMap(({ from, to }) => [from, to])).size;
+  const accounts = accountsIn(parsed.payments).size;
   const what = `${plural(parsed.payments.length, "payment")} between ${plural(accounts, "account")}, ${total}`;
   const refusals = [...prepared.refused, ...(prepared.blocked ?? [])].sort((a, b) => a.payment.line - b.payment.line);
   const refused = refusals.map(({ payment, code, message }) => ({
@@ -250,12 +254,13 @@ function dryRun(context: CommandContext, { file, prepared, preview }: Work): Exi
     message,
   }));
   const rows = expectedResults(prepared, refusals);
-  showWarnings(context.output, file, remarksIn(rows));
+  const counts = tally(rows);
+  showRemarks(context.output, file, counts);
   const verdict = refused.length === 0 ? "every line is valid" : `${plural(refused.length, "line")} would be refused`;
   const lines = refused
     .slice(0, PROBLEMS_SHOWN_MAX)
     .map(({ line, id, message }) => `  ${visible(file)}:${line}: payment ${id}: ${message}`);
-  context.output.result(
+  context.output.resultWithRows(
     {
       file,
       format: parsed.format,
@@ -267,15 +272,17 @@ function dryRun(context: CommandContext, { file, prepared, preview }: Work): Exi
       ...preview,
       refused: refused.length,
       refusals: refused.slice(0, PROBLEMS_SHOWN_MAX),
-      rows,
+      notDue: counts.notDue,
     },
+    rows,
     [
       `${visible(basename(file))}: ${what}; ${verdict}, nothing was applied (--dry-run)`,
-      ...previewText(preview, plan),
+      ...previewText(preview),
+      ...(counts.notDue === 0 ? [] : [`leaves ${notDueText(counts)}`]),
       ...lines,
     ].join("\n"),
   );
-  return refused.length > 0 ? EXIT.refused : EXIT.ok;
+  return refused.length + counts.notDue > 0 ? EXIT.refused : EXIT.ok;
 }
 
 async function importFile(
@@ -293,13 +300,11 @@ async function importFile(
     const prepared = await prepareFile(connection, bytes, { ...flags, name: file, mapping, signal: context.signal });
     const { parsed, plan, decimals } = prepared;
     if (parsed.remarks !== undefined) context.output.note(`${visible(basename(file))}: ${parsed.remarks.join("; ")}`);
-    if (flags.repeat === true && plan.isStrict !== true)
-      throw usage("--repeat needs a strict ledger; in this one, a new --batch-id pays a file again", "repeat");
     showWarnings(context.output, file, prepared.warnings);
     const preview = previewOf(plan, decimals);
     if (flags.dryRun === true) return dryRun(context, { file, prepared, preview, flags });
-    await requireRights(connection, plan);
-    for (const line of previewText(preview, plan)) context.output.note(line);
+    requireRights(connection.publicKey, prepared);
+    for (const line of previewText(preview)) context.output.note(line);
     try {
       return await execute(
         context,
@@ -322,11 +327,10 @@ async function importFile(
 
 export function addImport(command: Command, runner: Runner): void {
   command
-    .option("--asset <CODE>", "asset to use if the file names none, as in the orders format", "CZK")
+    .option("--asset <CODE>", "asset of a file that names none (default: the ledger's asset, if it has only one)")
     .option(
       "--opening-balance <AMOUNT>",
-      "opening balance of each paying account that the import opens " +
-        `(default: 0 in a strict ledger, and ${OPENING_BALANCE} in any other)`,
+      "open the missing accounts, and issue this amount to each of them that pays (needs the issuer's key)",
     )
     .addOption(
       new Option("--format <FORMAT>", "format of the file (default: detected from its header)").choices(
@@ -335,45 +339,48 @@ export function addImport(command: Command, runner: Runner): void {
     )
     .addOption(
       new Option(
-        "--new-accounts <RULE>",
-        "which accounts the import may open: any, checked (all except likely typos), " +
+        "--new-accounts [RULE]",
+        "open the missing accounts: any, checked (all except likely typos), " +
           "payees (like checked, but never a payer's account), or none",
       )
         .choices(NEW_ACCOUNTS)
-        .default("checked"),
+        .preset("checked"),
     )
     .option(
       "--overdrafts",
       "let accounts go below zero as far as the file needs, " +
         "instead of issuing an opening balance (needs an admin's key)",
     )
+    .option("--issue", "let rows from and to an issuance account create and destroy money (needs the issuer's key)")
     .option("--map <FILE>", "read any other layout, for example a bank's export, with this mapping file")
     .option(
       "--guess",
       "propose such a mapping from the file, write it (to --map, or FILE.map.json) and show the first rows; " +
         "nothing is paid",
     )
-    .option("--encoding <NAME>", "encoding of the file, for example windows-1252 (default: detected from its bytes)")
+    .option(
+      "--encoding <NAME>",
+      "encoding of the file, for example windows-1252 (default: UTF-8, or what the file declares)",
+    )
     .option(
       "--batch-id <ID>",
-      "name of this run, which a strict ledger needs unless the file has a MsgId; another name pays the file again",
-      BY_CONTENT,
+      "name of this run, which every file needs unless it has a MsgId; keep it when you repeat or correct the file",
     )
     .option("--dry-run", "check the file and show what would happen, without applying anything")
-    .option("--repeat", "in a strict ledger, confirm that a file or rows which equal earlier ones are due once more")
+    .option("--repeat", "confirm that a file or rows which equal earlier ones are due once more")
     .option("--report-only", "pay nothing, and only fetch the results and receipts of what earlier imports paid")
     .option("--results <FILE>", "save the result of every row as a table (CSV)")
     .option("--receipts <FILE>", "save the receipts, one line per bundle");
   addClusterOptions(command, { signs: true });
   runner.run(
     examples(command, [
-      "narses-ledger import orders.csv --asset CZK --opening-balance 10000.00",
-      "narses-ledger import payment-day.csv --opening-balance 60000.00 --receipts day.receipts",
+      "narses-ledger import orders.csv --batch-id march --asset CZK --new-accounts",
+      "narses-ledger import payment-day.csv --batch-id day-1 --opening-balance 60000.00 --receipts day.receipts",
       "narses-ledger import salaries.xml --dry-run",
       "narses-ledger import salaries.xml --report-only --results salaries.csv",
-      "narses-ledger import household.journal --overdrafts",
+      "narses-ledger import household.journal --batch-id books --new-accounts --overdrafts",
       "narses-ledger import statement.csv --guess",
-      "narses-ledger import statement.csv --map statement.csv.map.json",
+      "narses-ledger import statement.csv --map statement.csv.map.json --batch-id march",
     ]),
     importFile,
   );

@@ -21,11 +21,11 @@ import {
   type InitFlags,
   type Runner,
 } from "@narses/cli";
-import { ASSET_CODE_PATTERN, type Party } from "../../state-machine/operations.ts";
+import { ASSET_CODE_PATTERN } from "../../state-machine/operations.ts";
 import { readGenesis, type LedgerGenesis } from "../../state-machine/genesis.ts";
-import { RULES, type Rules } from "../../state-machine/rules.ts";
+import { RULES } from "../../state-machine/rules.ts";
 import { DECIMALS_MAX } from "../../amount.ts";
-import { addGrantOptions, collect, needOfSixthRules, partyOf, withGrants, type GrantFlags } from "../grant-options.ts";
+import { addGrantOptions, collect, partyOf, withGrants, type GrantFlags } from "../grant-options.ts";
 import { ALL_LEDGERS, NEW_LEDGERS, PRODUCT } from "../product.ts";
 
 interface Flags extends InitFlags, GrantFlags {
@@ -33,16 +33,14 @@ interface Flags extends InitFlags, GrantFlags {
   readonly reads?: (typeof READS_CHOICES)[number];
   readonly asset?: readonly string[];
   readonly approvals?: number;
-  readonly strict?: boolean | undefined;
-  readonly rules?: number | undefined;
 }
 
-export type InitOptions = CreateClusterOptions & Pick<Flags, "asset" | "approvals" | "strict" | "rules"> & GrantFlags;
+export type InitOptions = CreateClusterOptions & Pick<Flags, "asset" | "approvals"> & GrantFlags;
 
 interface Asset {
   readonly code: string;
   readonly decimals: number;
-  /** The name of the member who issues it. The default is the first. */
+  /** The name of the member who issues it. Only a single founder may leave it out. */
   readonly issuer: string | undefined;
 }
 
@@ -89,21 +87,12 @@ function checkOptions(directory: string, { engine, hosts = [], members, port, ..
   }
 }
 
-/** The installed mirrors and commands of a release know only its rules, so a ledger gets later ones only on demand. */
-function rulesFor({ rules, strict, grant = [], clients }: InitOptions): Rules {
-  if (rules !== undefined) return rules as Rules;
-  if (clients === "application") return RULES;
-  return strict === true || grant.some((text) => text.includes("?", text.lastIndexOf("="))) ? 5 : 4;
-}
-
-function partiesOf(founders: readonly Founder[], grants: GrantFlags, rules: Rules): readonly Party[] {
-  const parties = withGrants(
-    founders.map((founder) => partyOf(founder, rules)),
-    grants,
-  );
-  const need = rules < 6 ? needOfSixthRules(parties) : undefined;
-  if (need !== undefined) throw usage(`${need} needs --rules 6`, "grant");
-  return parties;
+/** Whoever issues an asset can create its money alone, so one of several founders gets that right only by name. */
+function issuerOf({ code, decimals, issuer }: Asset, founders: readonly Founder[]): string {
+  const founder = founders.find(({ name }) => name === issuer || (issuer === undefined && founders.length === 1));
+  if (founder !== undefined) return founder.adminKey;
+  const names = founders.map(({ name }) => name).join(", ");
+  throw usage(`--asset ${code}:${decimals}:NAME must name the party that issues ${code}, one of ${names}`, "asset");
 }
 
 /** Every founder is an admin. By default, more of them must approve an admin operation than may be faulty. */
@@ -111,42 +100,40 @@ function genesisOf(
   founders: readonly Founder[],
   assets: readonly Asset[],
   approvals: number,
-  { strict, rules, ...grants }: GrantFlags & Pick<Flags, "strict"> & { readonly rules: Rules },
+  grants: GrantFlags,
 ): LedgerGenesis {
-  const issuerOf = ({ code, issuer }: Asset): string => {
-    const founder = founders.find(({ name }) => issuer === undefined || name === issuer);
-    if (founder !== undefined) return founder.adminKey;
-    throw usage(`--asset ${code}: the issuer must be one of ${founders.map(({ name }) => name).join(", ")}`, "asset");
-  };
+  const parties = founders.map((founder) => partyOf(founder, RULES));
+  const hasGrants = founders.length > 1 || grants.grant !== undefined;
+  if (!hasGrants && grants.quotaAccounts !== undefined)
+    throw usage("--quota-accounts needs --grant or several founders", "quota-accounts");
   return readGenesis({
-    ledger: rules,
+    ledger: RULES,
     members: founders.map(({ adminKey, name }) => ({ publicKey: adminKey, name, roles: ["admin", "member"] })),
     ...(approvals > 1 && { approvals }),
-    ...(grants.grant !== undefined && { parties: partiesOf(founders, grants, rules) }),
-    ...(strict === true && { strict }),
-    assets: assets.map((asset) => ({ ...asset, issuer: issuerOf(asset) })),
+    ...(hasGrants && { parties: withGrants(parties, grants, parties) }),
+    strict: true,
+    assets: assets.map((asset) => ({ ...asset, issuer: issuerOf(asset, founders) })),
   });
 }
 
 /** Creates the cluster's files, after validating all options. */
 export function initialize(directory: string, given: InitOptions): Promise<CreatedCluster> {
   checkOptions(directory, given);
-  const { asset, approvals, grant, quotaAccounts, strict, rules: _, ...options } = given;
-  const rules = rulesFor(given);
-  if (grant === undefined && quotaAccounts !== undefined)
-    throw usage("--quota-accounts needs --grant", "quota-accounts");
-  const assets = (asset ?? DEFAULT_ASSETS).map(parseAsset);
+  const { asset, approvals, grant, quotaAccounts, ...options } = given;
+  const { members } = options;
+  const assets = (asset ?? ((members?.length ?? 1) > 1 ? [] : DEFAULT_ASSETS)).map(parseAsset);
   const twice = assets.find((one, i) => assets.findIndex((other) => other.code === one.code) !== i);
   if (twice !== undefined) throw usage(`--asset names ${twice.code} twice`, "asset");
-  const { members } = options;
   const needed = approvals ?? (members === undefined ? 0 : (options.f ?? faultsTolerated(members.length))) + 1;
   const isNew = !existsSync(join(directory, "cluster.json"));
   return createCluster(directory, {
     name: "ledger",
-    appVersion: rules,
+    appVersion: RULES,
     ...options,
+    // A founder who chooses other readers gets the clients of any cluster, because members alone could not be that.
+    ...((options.reads ?? "application") === "application" && { clients: options.clients ?? "application" }),
     genesis: (adminKey: string) =>
-      genesisOf(members ?? [{ name: "admin", adminKey }], assets, needed, { grant, quotaAccounts, strict, rules }),
+      genesisOf(members ?? [{ name: "admin", adminKey }], assets, needed, { grant, quotaAccounts }),
     parameters: { ...ALL_LEDGERS, ...(isNew && NEW_LEDGERS), ...options.parameters },
   });
 }
@@ -173,9 +160,13 @@ function explain(directory: string, { cluster, homes }: CreatedCluster, { passph
   ].join("\n");
 }
 
+const NO_ASSET =
+  "The ledger has no asset, because no issuer is named. Found it again in a new directory with --asset EUR:2:NAME, " +
+  "or let the admins run `asset create` later.";
+
 async function init(context: CommandContext, args: readonly (string | undefined)[], flags: Flags): Promise<undefined> {
   const directory = argument(args, 0);
-  const { clients, reads, asset, approvals, grant, quotaAccounts, strict, rules } = flags;
+  const { clients, reads, asset, approvals, grant, quotaAccounts } = flags;
   const made = await initialize(directory, {
     ...(await readInitOptions(flags)),
     ...(asset !== undefined && { asset }),
@@ -184,35 +175,31 @@ async function init(context: CommandContext, args: readonly (string | undefined)
     reads,
     grant,
     quotaAccounts,
-    strict,
-    rules,
   });
   const { clusterPath: cluster, adminKeyPath: adminKey, adminPublicKey, homes: replicas } = made;
+  if (readGenesis(made.cluster.genesis).assets.length === 0) context.output.note(NO_ASSET);
   const value = { directory, cluster, adminKey, adminPublicKey, replicas };
   return reportInit(context, PRODUCT, made, { value, text: explain(directory, made, flags) });
 }
 
 const CLIENTS =
-  "who may submit: any key, listed keys only, or the ledger's members and managers " +
-  "(default: open on loopback, and otherwise listed)";
+  "who may submit: any key, listed keys only, or the ledger's members and managers (default: application)";
 const READS = `who may read; "application" allows only the ledger's members (default: the same as --clients)`;
 
 export function addInit(command: Command, runner: Runner): void {
   addGrantOptions(addInitOptions(command, "ledger"))
-    .option(
-      "--strict",
-      "know each imported payment by its account, run and id, and issue no money unasked (recommended)",
-    )
+    .option("--strict", "know each imported payment by its account, run and id, as every new ledger does")
     .option(
       "--rules <N>",
-      "version of the ledger's rules; 6 is recommended " + "(default: the oldest that the other options allow)",
+      `the oldest rules that you accept; every new ledger gets the latest, ${RULES}`,
       integerOption(4, RULES),
     )
     .addOption(new Option("--clients <WHO>", CLIENTS).choices(["open", "listed", "application"]))
     .addOption(new Option("--reads <WHO>", READS).choices(READS_CHOICES))
     .option(
       "--asset <CODE:DECIMALS>",
-      "asset issued by the admin, or with :NAME by that member; may be repeated (default: EUR:2 and CZK:2)",
+      "an asset, which needs :NAME of its issuer if there are several founders; may be repeated " +
+        "(default for a single founder: EUR:2 and CZK:2)",
       collect,
     )
     .option(
@@ -222,10 +209,10 @@ export function addInit(command: Command, runner: Runner): void {
     );
   runner.run(
     examples(command, [
-      "narses-ledger init ./bank --strict --rules 6",
+      "narses-ledger init ./bank",
       "narses-ledger init ./bank --replicas 7 --port 9000 --asset EUR:2 --asset XAU:8",
       "narses-ledger init ./bank --member a.json --member b.json --member c.json --member d.json --asset EUR:2:acme",
-      "narses-ledger init ./bank --member a.json … --member d.json --grant a=ABANK: … --grant d=DBANK:",
+      "narses-ledger init ./bank --member a.json … --member d.json --grant a=ABANK: … --grant d=DBANK: --asset EUR:2:a",
     ]),
     init,
   );

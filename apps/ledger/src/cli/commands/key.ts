@@ -17,7 +17,7 @@ import {
 import { signingKeyFromSeed, toHex, type SigningKey } from "narses/client";
 import { publicKey as publicKeySchema } from "../../state-machine/fields.ts";
 import { consentText } from "../../state-machine/managers.ts";
-import { requireSixthRules, withLedger, type Connection } from "../connection.ts";
+import { requireRules, withLedger, type Connection } from "../connection.ts";
 
 type Args = readonly (string | undefined)[];
 
@@ -47,7 +47,7 @@ function loadNewKey(file: string, flags: ChangeFlags): SigningKey {
 }
 
 async function managedParty({ ledger, publicKey }: Connection): Promise<string> {
-  await requireSixthRules(ledger, "key change");
+  await requireRules(ledger, 6, "key change");
   const { parties } = (await ledger.ask({ type: "grants" })).result;
   const party = parties.find(({ manager }) => manager === publicKey);
   if (party !== undefined) return party.name;

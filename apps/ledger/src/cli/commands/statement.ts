@@ -17,8 +17,7 @@ import {
 } from "@narses/cli";
 import { originOf } from "@narses/core";
 import { readDate } from "../../csv/date.ts";
-import type { LedgerBlock } from "../../postings/block.ts";
-import { blocksBackwards } from "../../postings/chain.ts";
+import { blocksOfAccount, type AccountBlock } from "../../postings/account-blocks.ts";
 import { DAY_MS, statementOf, type Period, type Statement } from "../../postings/period.ts";
 import { csvOf, type Balances, type Line } from "../../postings/statement.ts";
 import type { AccountAnswer } from "../../state-machine/questions.ts";
@@ -46,7 +45,7 @@ function periodOf({ from, to }: Flags): Period {
   return { fromMs, untilMs };
 }
 
-async function* withProgress(blocks: AsyncIterable<LedgerBlock>, output: Output): AsyncGenerator<LedgerBlock> {
+async function* withProgress(blocks: AsyncIterable<AccountBlock>, output: Output): AsyncGenerator<AccountBlock> {
   let read = 0;
   for await (const block of blocks) {
     const day = new Date(block.time).toISOString().slice(0, 10);
@@ -99,8 +98,9 @@ async function run(
   await withConnection(flags, { throwawayKey: true, signal, note: output.note }, async (connection) => {
     const archive = await archiveOf(flags, connection);
     const { result, seq: last, block: hash } = await connection.ledger.prove({ type: "account", id }, { signal });
-    const blocks = blocksBackwards(connection, { first: 1, last, hash, archive, signal });
-    const statement = await statementOf(result as AccountAnswer, withProgress(blocks, output), period);
+    const account = result as AccountAnswer;
+    const blocks = blocksOfAccount(connection, account, { first: 1, last, hash, archive, signal });
+    const statement = await statementOf(account, withProgress(blocks, output), period);
     const restored = originOf(connection.cluster) !== undefined;
     if (restored) output.note("the cluster was restored from a snapshot, and the payments before that are not listed");
     if (csv !== undefined) {
