@@ -34,6 +34,11 @@ export class Sample {
     return run(process.execPath, [...this.#nodeFlags, ...argumentsOf(command)], { cwd: this.directory });
   }
 
+  /** Runs a command that may fail. */
+  ended(command: string): ReturnType<Child["ended"]> {
+    return new Child(process.execPath, [...this.#nodeFlags, ...argumentsOf(command)], { cwd: this.directory }).ended();
+  }
+
   async json(command: string): Promise<unknown> {
     return JSON.parse(await this.run(`${command} --json`));
   }

@@ -1,5 +1,5 @@
 /**
- * Replays the chains that release 0.7 executed under each version of the rules. Each row of a table of behaviours has two
+ * Replays the chains that were stored under each version of the rules. Each row of a table of behaviours has two
  * mutants, which hold under all rules and under none. Both must change a stored block.
  */
 import { readFileSync } from "node:fs";
@@ -9,6 +9,7 @@ import { behavioursOf as ofExecutor } from "@narses/core";
 import { afterEach, expect, test, vi } from "vitest";
 import { behavioursOf as ofConsul } from "../../../apps/consul/src/state-machine/behaviours.ts";
 import { behavioursOf as ofEtcd } from "../../../apps/etcd/src/state-machine/behaviours.ts";
+import { behavioursOf as ofLedger } from "../../../apps/ledger/src/state-machine/behaviours.ts";
 import { behavioursOf as ofZooKeeper } from "../../../apps/zookeeper/src/state-machine/behaviours.ts";
 import { behavioursOf as ofServices } from "../../../packages/coordination/src/machine/behaviours.ts";
 import { firstDifference, type StoredChain } from "./chain.ts";
@@ -29,19 +30,31 @@ vi.mock("../../../packages/coordination/src/machine/behaviours.ts", mutable("ser
 vi.mock("../../../apps/etcd/src/state-machine/behaviours.ts", mutable("etcd"));
 vi.mock("../../../apps/zookeeper/src/state-machine/behaviours.ts", mutable("zookeeper"));
 vi.mock("../../../apps/consul/src/state-machine/behaviours.ts", mutable("consul"));
+vi.mock("../../../apps/ledger/src/state-machine/behaviours.ts", mutable("ledger"));
 afterEach(() => mutations.clear());
 
 /** These decide votes, so no block shows them. The tests in `packages/pbft/test/batching` have both of their values. */
 const VOTING = ["takesPriorityRequests", "checksBundlesOfBatches", "limitsPipeline", "endsWorkWithTerm"];
-const TABLES = { executor: ofExecutor, services: ofServices, etcd: ofEtcd, zookeeper: ofZooKeeper, consul: ofConsul };
+/** Only the ledger's tools read this row. Its schemas decide what the state machine answers. */
+const FOR_TOOLS = "answersLookups";
+const TABLES = {
+  executor: ofExecutor,
+  services: ofServices,
+  etcd: ofEtcd,
+  zookeeper: ofZooKeeper,
+  consul: ofConsul,
+  ledger: ofLedger,
+};
 const MUTANTS = Object.entries(TABLES).flatMap(([table, behavioursOf]) =>
-  Object.keys(behavioursOf({}))
-    .filter((row) => !VOTING.includes(row))
+  Object.keys(behavioursOf({ version: 1 } as never))
+    .filter((row) => !VOTING.includes(row) && row !== FOR_TOOLS)
     .flatMap((row) => [true, false].map((value) => [table, row, value] as const)),
 );
 
-const sample = readFileSync(new URL("chains-0.7.v8.br", import.meta.url));
-const chains = deserialize(brotliDecompressSync(sample)) as readonly StoredChain[];
+const chains = ["chains-0.7", "ledger-0.7", "ledger-rules-7"].flatMap((name) => {
+  const sample = readFileSync(new URL(`${name}.v8.br`, import.meta.url));
+  return deserialize(brotliDecompressSync(sample)) as readonly StoredChain[];
+});
 
 test("every stored chain gets its hashes again", async () => {
   for (const chain of chains)

@@ -15,6 +15,7 @@ import { clusterId as idOf, createCodec } from "@narses/wire";
 import { z } from "zod-4.5";
 import { createConsulApp } from "../../../apps/consul/src/state-machine/app.ts";
 import { etcdApp } from "../../../apps/etcd/src/state-machine/app.ts";
+import { createLedger } from "../../../apps/ledger/src/state-machine/machine.ts";
 import { createZooKeeperApp } from "../../../apps/zookeeper/src/state-machine/app.ts";
 import { createExecutor, type Head } from "../../../packages/execution/src/index.ts";
 
@@ -29,7 +30,13 @@ const jobs = defineApplication({
   },
 });
 
-const APPS = { jobs, etcd: etcdApp, zookeeper: createZooKeeperApp(), consul: createConsulApp() };
+const APPS = {
+  jobs,
+  etcd: etcdApp,
+  zookeeper: createZooKeeperApp(),
+  consul: createConsulApp(),
+  ledger: createLedger(hasher),
+};
 export type AppName = keyof typeof APPS;
 
 export interface StoredBlock {

@@ -1,6 +1,7 @@
 /**
  * Writes the chains of all scripts to the given file. Copy this folder into a checkout of the release that is to be
- * recorded, and run it there with `node --conditions=@narses/source`.
+ * recorded, and run it there with `node --conditions=@narses/source`. Further arguments name versions of the ledger's
+ * rules. The file then has the ledger's chains under those instead.
  */
 import { writeFileSync } from "node:fs";
 import { serialize } from "node:v8";
@@ -11,6 +12,7 @@ import type { AppName, StoredChain } from "./chain.ts";
 import { CONSUL_SCRIPTS } from "./consul-scripts.ts";
 import { ETCD_SCRIPTS } from "./etcd-scripts.ts";
 import { EXECUTOR_SCRIPTS } from "./executor-scripts.ts";
+import { LEDGER_SCRIPTS, LEDGER_UPGRADE } from "./ledger-scripts.ts";
 import { startRecorder, type Script } from "./recorder.ts";
 import { ZOOKEEPER_SCRIPTS } from "./zookeeper-scripts.ts";
 
@@ -31,7 +33,10 @@ const chains: StoredChain[] = [];
 async function record(app: AppName, scripts: readonly Script[], allRules: readonly Rules[]): Promise<void> {
   for (const script of scripts) {
     for (const { parameters = {}, ...version } of allRules) {
-      const cluster = { ...testCluster(4, { parameters, genesis: script.genesis }).cluster, ...version };
+      const { parameters: own, ...fields } = script.cluster ?? {};
+      const genesis = script.genesisAt?.(version.appVersion ?? 1) ?? script.genesis;
+      const options = { parameters: { ...parameters, ...own }, genesis };
+      const cluster = { ...testCluster(4, options).cluster, ...fields, ...version };
       const recorder = await startRecorder(app, cluster);
       script.run(recorder);
       chains.push({ rows: script.rows, app, cluster, blocks: recorder.blocks });
@@ -39,10 +44,15 @@ async function record(app: AppName, scripts: readonly Script[], allRules: readon
   }
 }
 
-await record("jobs", EXECUTOR_SCRIPTS, EXECUTORS);
-await record("etcd", ETCD_SCRIPTS, VERSIONS);
-await record("zookeeper", ZOOKEEPER_SCRIPTS, VERSIONS);
-await record("consul", CONSUL_SCRIPTS, VERSIONS);
+const ledgers = process.argv.slice(3).map((version) => ({ appVersion: Number(version) }));
+if (ledgers.length === 0) {
+  await record("jobs", EXECUTOR_SCRIPTS, EXECUTORS);
+  await record("etcd", ETCD_SCRIPTS, VERSIONS);
+  await record("zookeeper", ZOOKEEPER_SCRIPTS, VERSIONS);
+  await record("consul", CONSUL_SCRIPTS, VERSIONS);
+}
+await record("ledger", LEDGER_SCRIPTS, ledgers);
+if (ledgers.some(({ appVersion }) => appVersion === 7)) await record("ledger", [LEDGER_UPGRADE], [{ appVersion: 6 }]);
 
 const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
 writeFileSync(process.argv[2] ?? "", brotliCompressSync(serialize(chains), { params }), { flag: "wx" });

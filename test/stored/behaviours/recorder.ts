@@ -1,6 +1,6 @@
 /** Lets a script order operations, and keeps the blocks that they become. */
-import { requestId, toHex, type Bundle, type ClusterConfig, type Operation } from "@narses/core";
-import { apply, clientKey } from "../../../packages/execution/test/support/cluster.ts";
+import { requestId, toHex, type Bundle, type ClusterConfig, type Operation, type Parameters } from "@narses/core";
+import { apply, clientKey, query } from "../../../packages/execution/test/support/cluster.ts";
 import { startChain, type AppName, type StoredBlock } from "./chain.ts";
 
 export const keyOf = (name: string): string => toHex(clientKey(name).publicKey);
@@ -31,6 +31,10 @@ export async function startRecorder(app: AppName, cluster: ClusterConfig) {
     send(name: string, ...operations: readonly unknown[]): void {
       execute([recorder.bundle(name, ...operations.map((operation) => apply(operation)))]);
     },
+    /** Orders one block with these questions. */
+    ask(name: string, ...questions: readonly unknown[]): void {
+      execute([recorder.bundle(name, ...questions.map((question) => query(question)))]);
+    },
     /** Orders an empty block each second, so that timers fire. */
     wait(seconds: number): void {
       for (let second = 0; second < seconds; second++) {
@@ -49,6 +53,10 @@ export type Recorder = Awaited<ReturnType<typeof startRecorder>>;
 export interface Script {
   readonly rows: readonly string[];
   readonly genesis?: unknown;
+  readonly genesisAt?: (appVersion: number) => unknown;
+  readonly cluster?:
+    | (Pick<ClusterConfig, "reads" | "admins"> & { readonly parameters: Partial<Parameters> })
+    | undefined;
   run(recorder: Recorder): void;
 }
 
