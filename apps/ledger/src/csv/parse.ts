@@ -15,8 +15,10 @@ export const ROW_LENGTH_MAX: number = 1 << 20;
 /** A spreadsheet may save all of its columns and rows, even the empty ones. These limits leave room for that. */
 const CELLS_MAX = 16_384;
 const EMPTY_ROWS_MAX = 2_000_000;
-/** Papa Parse has no limits of its own, so it gets the text in windows. A window grows only for a longer row. */
+/** Papa Parse has no limits of its own, so it gets the text in windows. Only a longer row gets a larger one. */
 const WINDOW_LENGTH = 16_384;
+/** The rest of a window is parsed again after a fault, so windows begin small and double while the rows are sound. */
+const FIRST_WINDOW_LENGTH = 64;
 /** The most characters that a valid cell takes in the file, where its quotes are doubled. */
 const WRITTEN_CELL_MAX = 2 * CELL_LENGTH_MAX;
 
@@ -164,8 +166,8 @@ export function* csvRows(
   const cursor = new Cursor(pieces);
   const parse = PARSERS.getOrInsertComputed(separator, windowParser);
   let emptyRows = 0;
-  let length = WINDOW_LENGTH;
-  cursor.load(length);
+  let length = FIRST_WINDOW_LENGTH;
+  cursor.load(WINDOW_LENGTH);
   if (declaredSeparator(cursor.text) !== undefined) cursor.pass("\n");
   // A quoted cell that begins in the window is checked up to its end.
   while (cursor.load(length + 2 * WRITTEN_CELL_MAX)) {
@@ -177,15 +179,15 @@ export function* csvRows(
       continue;
     }
     const isCut = start + length < text.length;
-    let hasMoved = false;
+    let nextLength = 2 * length;
     for (const row of parse(text, start, length)) {
       const { line } = cursor;
       const fault = faultIn(text, cursor.at, row, separator);
       // The window may have cut its last row, so the next window begins with that row.
       if (fault === undefined && isCut && row.end > start + length) break;
-      hasMoved = true;
       if (fault !== undefined) {
         yield passFault(cursor, fault);
+        nextLength = FIRST_WINDOW_LENGTH;
         break;
       }
       const cells = tidyCells(row.cells, separator);
@@ -195,8 +197,9 @@ export function* csvRows(
         return;
       }
       cursor.moveTo(Math.min(row.end, text.length));
+      nextLength = Math.min(nextLength, WINDOW_LENGTH);
     }
-    length = hasMoved ? WINDOW_LENGTH : length * 2;
+    length = nextLength;
     if (length > ROW_LENGTH_MAX) {
       yield lineProblem(cursor.line, `the row is longer than ${ROW_LENGTH_MAX} characters`);
       return;
