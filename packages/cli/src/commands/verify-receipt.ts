@@ -25,6 +25,8 @@ export interface ReceiptVocabulary {
   readonly describe?: (operation: unknown) => readonly (readonly [name: string, value: string])[] | undefined;
   /** Whether the operation is the one that an import filed under `id`. */
   readonly isFiledUnder?: (operation: unknown, id: string) => boolean;
+  /** Returns the block that applied the operation, if this result only repeats the one from there. */
+  readonly replayedFrom?: (result: unknown) => number | undefined;
 }
 
 /** A script reads the answer's own fields after this command has passed, so they must be the proven ones. */
@@ -75,20 +77,39 @@ function verifyStored(
 /** A receipt ends with the client's signature, which tells its bundle from all others. */
 const bundleNameOf = ({ bytes }: StoredReceipt): string => Buffer.from(bytes.subarray(-64)).toString("base64");
 
+function earlierBlockOf({ kind, result }: VerifiedReceipt, vocabulary: ReceiptVocabulary): number | undefined {
+  if (kind === "query" || result.status !== "ok") return undefined;
+  return atOnce(vocabulary.replayedFrom?.(result.value), "replayedFrom must be synchronous");
+}
+
+/** A genuine receipt may prove that nothing happened, so only one of a success is called valid. */
+function headingOf(receipt: VerifiedReceipt, output: Output, vocabulary: ReceiptVocabulary): string {
+  const { operation } = vocabulary;
+  if (receipt.result.status !== "ok") {
+    const what = receipt.kind === "query" ? "the query was not answered" : `the ${operation} was not applied`;
+    return output.style("red", `REFUSED: it proves that ${what}`);
+  }
+  const earlier = earlierBlockOf(receipt, vocabulary);
+  return earlier === undefined
+    ? output.style("green", "valid")
+    : output.style("yellow", `REPLAYED: it proves the ${operation} of block ${earlier}, and no further one`);
+}
+
 function receiptText(
   receipt: VerifiedReceipt,
   cluster: ClusterConfig,
   output: Output,
-  { describe, approval }: Pick<ReceiptVocabulary, "describe"> & { readonly approval: string },
+  vocabulary: ReceiptVocabulary & { readonly approval: string },
 ): string {
+  const { describe, approval } = vocabulary;
   const { result, kind, operation } = receipt;
   const origin = originOf(cluster);
   const outcome =
     result.status === "ok"
       ? `${kind === "query" ? "answered" : "applied"}: ${JSON.stringify(result.value)}`
-      : output.style("yellow", `${result.status}: ${result.code}: ${result.message}`);
+      : output.style("red", `${result.status}: ${result.code}: ${result.message}`);
   return fields([
-    ["receipt", output.style("green", "valid")],
+    ["receipt", headingOf(receipt, output, vocabulary)],
     ...(kind === "query"
       ? [["query", `${JSON.stringify(operation)} (it changed nothing)`] as const]
       : (atOnce(describe?.(operation), "describe must be synchronous") ?? [
@@ -116,6 +137,7 @@ export async function receipt(
   const stored = readReceiptFile(file, (problem) => void problems.push(problem));
   let operations = 0;
   let refused = 0;
+  let replayed = 0;
   let queries = 0;
   const blocks = new Set<number>();
   const ended = new Map<number, NonNullable<VerifiedReceipt["endedEpoch"]>>();
@@ -132,10 +154,12 @@ export async function receipt(
       if (verified.kind === "query") queries++;
       else operations++;
       if (verified.kind !== "query" && verified.result.status !== "ok") refused++;
+      if (earlierBlockOf(verified, vocabulary) !== undefined) replayed++;
       if (verified.endedEpoch !== undefined) ended.set(verified.endedEpoch.epoch, verified.endedEpoch);
       only = verified;
     }
   }
+  const counts = { ...(refused > 0 && { refused }), ...(replayed > 0 && { replayed }) };
   const origin = originOf(cluster);
   const approval = approvalText(clusterPath(flags), vocabulary);
   const recovery = origin !== undefined && { restoredFrom: origin, approval: approvalBeside(clusterPath(flags)) };
@@ -143,14 +167,18 @@ export async function receipt(
     const { result, ...rest } = only;
     const publicKey = Buffer.from(only.publicKey).toString("hex");
     output.result(
-      { valid: true, ...rest, publicKey, ...recovery, result },
+      { valid: true, ...counts, ...rest, publicKey, ...recovery, result },
       receiptText(only, cluster, output, { ...vocabulary, approval }),
     );
   } else {
     const bundles = new Set(stored.map(bundleNameOf)).size;
     const attesters = traitsOf(cluster).faults === "byzantine" ? "f+1 replicas" : "one replica";
+    const heading =
+      refused === 0
+        ? `${output.style("green", "valid")}:`
+        : `${output.style("red", `REFUSED: ${plural(refused, vocabulary.operation)} not applied`)}, among`;
     const remarks = [
-      ...(refused === 0 ? [] : [`NOT APPLIED: ${plural(refused, vocabulary.operation)}, which the cluster refused`]),
+      ...(replayed === 0 ? [] : [`REPLAYED: ${plural(replayed, vocabulary.operation)} had been applied before`]),
       ...(queries === 0 ? [] : [`not counted: ${plural(queries, "query", "queries")}`]),
       ...(origin === undefined ? [] : [`the cluster ${originText(origin)}`, approval]),
       ...[...ended.values()].flatMap((endedEpoch) => endedEpochFields({ endedEpoch }).map((row) => row.join(": "))),
@@ -162,17 +190,17 @@ export async function receipt(
         bundles,
         [`${vocabulary.operation}s`]: operations,
         blocks: blocks.size,
-        ...(refused > 0 && { refused }),
+        ...counts,
         ...(queries > 0 && { queries }),
         ...(ended.size > 0 && { endedEpochs: [...ended.values()] }),
         ...recovery,
         ...(problems.length > 0 && { problems }),
       },
-      `${output.style("green", "valid")}: ` +
-        `${plural(operations, vocabulary.operation)} in ${plural(bundles, "bundle")} of ` +
+      `${heading} ${plural(operations, vocabulary.operation)} in ${plural(bundles, "bundle")} of ` +
         `${plural(blocks.size, "block")}, each attested by ${attesters} of cluster ${cluster.name}` +
         remarks.map((remark) => `\n${output.style("yellow", remark)}`).join(""),
     );
   }
-  return EXIT.ok;
+  // A script may deliver goods once this command has passed.
+  return refused === 0 ? EXIT.ok : EXIT.refused;
 }
