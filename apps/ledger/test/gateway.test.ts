@@ -35,7 +35,7 @@ let cluster: ClusterConfig;
 let admin: SigningKey;
 
 beforeAll(async () => {
-  bank = await RunningBank.start();
+  bank = await RunningBank.start("--clients", "open");
   url = await bank.serve();
   cluster = parseClusterFile(readFileSync(bank.path("bank/cluster.json"), "utf8"));
   admin = signingKeyFromSeed(loadKeyFile(bank.path("bank/admin.key")).seed);
@@ -153,7 +153,7 @@ describe("answers come with proofs", () => {
     expect(JSON.stringify(Object.values(paths).map(({ get: route }) => route))).not.toContain("text/event-stream");
     expect(paths["/api/v1/feed"]).toHaveProperty("x-stream.get.responses.200.content.text/event-stream");
     // The parser checks neither a default against its own schema, nor the description against the gateway.
-    const examples: Readonly<Record<string, string>> = { "{id}": "alice", "{seq}": "1" };
+    const examples: Readonly<Record<string, string>> = { "{id}": "alice", "{seq}": "1", "{publicKey}": "e".repeat(64) };
     for (const [path, { get: route }] of Object.entries(paths)) {
       for (const { schema } of route?.parameters ?? [])
         if (schema.default !== undefined) z.fromJSONSchema(schema).parse(schema.default);
@@ -164,6 +164,30 @@ describe("answers come with proofs", () => {
       z.fromJSONSchema(schema).parse(await response.json());
     }
   });
+});
+
+test("the accounts of a key are found, also after an account has been opened or given away", async () => {
+  const owner = "ab".repeat(32);
+  const ownedAfter = async (...command: readonly string[]): Promise<unknown> => {
+    expect(await bank.ledger(...command)).toMatchObject({ exit: 0 });
+    const { seq } = (await get<Proven<unknown>>(`summary?atLeast=${Number.MAX_SAFE_INTEGER}`)).body;
+    await until(async () => (await get<Movements>("transfers")).body.through >= seq);
+    return (await get(`owners/${owner}?atLeast=${seq}`)).body;
+  };
+  expect(await ownedAfter("member", "set", owner, "--role", "member")).toEqual({ accounts: [], total: 0 });
+  expect(await ownedAfter("account", "create", "gift")).toEqual({ accounts: [], total: 0 });
+  expect(await ownedAfter("account", "create", "own", "--owner", owner)).toEqual({ accounts: ["own"], total: 1 });
+  expect(await ownedAfter("account", "owner", "gift", owner)).toEqual({ accounts: ["gift", "own"], total: 2 });
+  expect((await get("owners/alice")).status).toBe(400);
+});
+
+test("a movement's position leads to its receipt, and an empty position to none", async () => {
+  const { seq, position } = await until(async () =>
+    (await get<Movements>("accounts/alice/statement")).body.movements.at(-1),
+  );
+  const { receipt } = (await get<{ readonly receipt: string }>(`blocks/${seq}/receipts/${position}`)).body;
+  expect(verifyReceiptBytes(bytesOf(receipt), cluster)).toMatchObject({ seq, operation: { id: "alice" } });
+  expect((await get(`blocks/${seq}/receipts/99`)).status).toBe(404);
 });
 
 describe("payments that are signed elsewhere", () => {

@@ -152,6 +152,13 @@ export interface Proven<T> {
   readonly receipt: string;
 }
 
+/** The accounts of a key, oldest first. The list has no proof, but each account can be asked for with one. */
+export interface Owned {
+  readonly accounts: readonly string[];
+  /** The number of the key's accounts, including those beyond the limit of the list. */
+  readonly total: number;
+}
+
 export interface Hit {
   readonly kind: "block" | "account" | "movement";
   readonly text: string;
@@ -216,6 +223,14 @@ export const DEMO_ACTIONS = [
 ] as const;
 export type DemoAction = (typeof DEMO_ACTIONS)[number];
 
+/** What had been reported against a replica at some time. */
+export interface Reports {
+  /** The names of the proofs. */
+  readonly evidence: readonly string[];
+  /** The number of rejections, by who has reported them and why. */
+  readonly counts: Readonly<Record<string, number>>;
+}
+
 export interface DemoReplica {
   readonly replica: number;
   readonly state: "running" | "starting" | "killed" | "paused";
@@ -223,6 +238,8 @@ export interface DemoReplica {
   readonly lie?: Lie | undefined;
   /** True from a reset until the replica lies again. The page then hides the reports of its earlier lies. */
   readonly pardoned?: boolean | undefined;
+  /** The reports that stay hidden when the replica lies again after a reset. */
+  readonly cleared?: Reports | undefined;
 }
 
 export interface DemoBank {

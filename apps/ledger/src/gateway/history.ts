@@ -6,6 +6,7 @@ import type { DecodedBlock } from "narses";
 import type { RecordStore } from "@narses/storage";
 import type { Effect } from "../postings/movements.ts";
 import { LEGS_MAX } from "../state-machine/limits.ts";
+import type { LedgerOperation } from "../state-machine/operations.ts";
 import type { BlockRange, BlockSummary, Movement } from "./api.ts";
 import { contentsOf } from "./contents.ts";
 import { cursorKey, latestOf, movementKeys, nameKey, seqKey, under } from "./history-keys.ts";
@@ -56,6 +57,12 @@ function withBlock(progress: Progress, seq: number, position: string | null): Pr
   return { ...progress, gaps: around.filter(isSome) };
 }
 
+/** The operations that are known to leave the owner of every existing account as it is. */
+const KEEPS_OWNERS = /^(transfer(\..+)?|issue|redeem|account\.create|run\.begin)$/;
+
+const mayReassign = ({ kind, operation, result }: DecodedBlock["operations"][number]): boolean =>
+  kind === "apply" && result.status === "ok" && !KEEPS_OWNERS.test((operation as LedgerOperation).type);
+
 function textsOf(effects: readonly Effect[]): StoredTexts {
   return effects.flatMap(({ at, movements }) => {
     const { reference = "", idempotencyKey = "" } = movements[0] ?? {};
@@ -88,6 +95,7 @@ export class History {
   readonly #recent: BlockSummary[];
   #progress: Progress;
   #changed: number;
+  #reassigned = 0;
   #writing: Promise<void> = Promise.resolve();
 
   private constructor(records: RecordStore, progress: Progress, recent: BlockSummary[]) {
@@ -143,6 +151,11 @@ export class History {
     return this.#changed;
   }
 
+  /** The latest block since the history was opened with which an account may have got another owner, or 0. */
+  get reassigned(): number {
+    return this.#reassigned;
+  }
+
   /** Stores a block and the progress in one atomic write. A block that fills a gap has no position. */
   add(block: DecodedBlock, position: string | null): Promise<void> {
     return this.#inTurn(() => this.#write(block, position));
@@ -171,6 +184,7 @@ export class History {
     if (seq <= through) return;
     if (this.#recent.unshift(summary) > BLOCKS_REMEMBERED_MAX) this.#recent.pop();
     if (summary.operations > summary.questions || seq > through + 1) this.#changed = seq;
+    if (seq > through + 1 || block.operations.some(mayReassign)) this.#reassigned = seq;
   }
 
   async #changesOf(effects: readonly Effect[]): Promise<Changes> {

@@ -23,6 +23,8 @@ import {
   GRANTS,
   MOVEMENTS,
   OUTCOMES,
+  OWNED,
+  RECEIPT,
   SUMMARY,
 } from "./schemas.ts";
 import type { Source } from "./source.ts";
@@ -32,6 +34,7 @@ import type { Source } from "./source.ts";
  */
 export const BODY_BYTES_MAX: number = 512 << 10;
 const QUERY_LENGTH_MAX = 100;
+const POSITION_MAX = 999_999_999;
 /** The rate-limit cost of a request that the replicas must order. */
 const ORDERED_COST = 5;
 
@@ -57,6 +60,7 @@ const awaited = atLeast.openapi({ description: "waits up to two seconds for this
 const accountId = z.string().regex(ACCOUNT_ID_PATTERN, {
   error: "id must be an account id: 1 to 64 characters from A-Z a-z 0-9 . _ : @ -, starting with a letter or digit",
 });
+const publicKey = z.string().regex(/^[0-9a-f]{64}$/, { error: "publicKey must be 64 lower-case hex digits" });
 const cursor = z.string().regex(/^\d{1,16}\.\d{1,9}(@[0-9a-f]{16})?$/, {
   error: "before must have the form BLOCK.POSITION, as returned with the previous page",
 });
@@ -97,6 +101,13 @@ const ROUTES = {
     summary: "a block as bytes, and the receipt of its first operation, which proves its hash",
     request: { params: z.object({ seq }) },
     responses: { 200: json(BLOCK, "bytes to verify with verifyBlockBytes from narses/client"), default: FAILURE },
+  }),
+  receipt: createRoute({
+    method: "get",
+    path: "/api/v1/blocks/{seq}/receipts/{position}",
+    summary: "the receipt of the operation at a position of a block, as each movement names them",
+    request: { params: z.object({ seq, position: integer("position", 0, POSITION_MAX) }) },
+    responses: { 200: json(RECEIPT, "bytes to verify with verifyReceiptBytes from narses/client"), default: FAILURE },
   }),
   transfers: createRoute({
     method: "get",
@@ -141,6 +152,13 @@ const ROUTES = {
       }),
     },
     responses: { 200: json(ACCOUNTS, "the answer, with a receipt that proves it"), default: FAILURE },
+  }),
+  owned: createRoute({
+    method: "get",
+    path: "/api/v1/owners/{publicKey}",
+    summary: "the ids of the accounts that a key owns, without a proof",
+    request: { params: z.object({ publicKey }), query: z.object({ atLeast }) },
+    responses: { 200: json(OWNED, "at most 1,000 ids, oldest first"), default: FAILURE },
   }),
   summary: createRoute({
     method: "get",
@@ -314,6 +332,11 @@ function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): vo
     read(context);
     return context.json(await source.block(context.req.valid("param").seq), 200);
   });
+  app.openapi(ROUTES.receipt, async (context) => {
+    read(context);
+    const place = context.req.valid("param");
+    return context.json({ receipt: await source.receipt(place.seq, place.position) }, 200);
+  });
   app.openapi(ROUTES.transfers, async (context) => {
     read(context);
     const query = context.req.valid("query");
@@ -336,6 +359,11 @@ function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): vo
     read(context, ORDERED_COST);
     const { atLeast: newest, offset, limit: most } = context.req.valid("query");
     return context.json(await questions.ask({ type: "accounts", offset, limit: most }, newest), 200);
+  });
+  app.openapi(ROUTES.owned, async (context) => {
+    read(context, ORDERED_COST);
+    const owned = await source.accountsOf(context.req.valid("param").publicKey, context.req.valid("query").atLeast);
+    return context.json(owned, 200);
   });
   app.openapi(ROUTES.summary, async (context) => {
     read(context, ORDERED_COST);

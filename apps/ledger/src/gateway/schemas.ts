@@ -1,7 +1,7 @@
 /** The schemas of the gateway's responses, for its OpenAPI description. `api.ts` documents the fields. */
 import { z } from "@hono/zod-openapi";
 import type { AccountAnswer, AccountsAnswer, GrantsAnswer, SummaryAnswer } from "../state-machine/questions.ts";
-import type { ApiError, BlockPage, ClusterView, Found, Movements, Outcome, Proven } from "./api.ts";
+import type { ApiError, BlockPage, ClusterView, Found, Movements, Outcome, Owned, Proven } from "./api.ts";
 
 const count = z.int().min(0);
 const hash = z.string().openapi({
@@ -107,6 +107,9 @@ export interface BlockBytes {
 export const BLOCK: z.ZodType<BlockBytes> = z
   .object({ seq: count, block: bytes, receipt: bytes.optional() })
   .openapi("Block");
+export const RECEIPT: z.ZodType<{ readonly receipt: string }> = z
+  .object({ receipt: bytes })
+  .openapi("OperationReceipt");
 
 const movement = z.object({
   seq: count,
@@ -155,6 +158,9 @@ export const ACCOUNTS: z.ZodType<Proven<AccountsAnswer>> = proven(
   "Accounts",
   z.object({ accounts: z.array(account).readonly(), total: count }),
 );
+export const OWNED: z.ZodType<Owned> = z
+  .object({ accounts: z.array(z.string()).readonly(), total: count })
+  .openapi("Owned");
 export const SUMMARY: z.ZodType<Proven<SummaryAnswer>> = proven(
   "Summary",
   z.object({

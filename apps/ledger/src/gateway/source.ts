@@ -3,11 +3,12 @@ import { fetchAgreedBlock, NarsesError, verifyEvidence, type AppClient, type Clu
 import { forwardBundle, HttpError, receiptText, requireQuorum, type Connection } from "@narses/cli";
 import { originOf } from "@narses/core";
 import { LedgerClient } from "../client/ledger-client.ts";
-import type { ClusterView, Outcome } from "./api.ts";
+import type { ClusterView, Outcome, Owned } from "./api.ts";
 import { Feed, type EventProducer } from "./feed.ts";
 import { Follower } from "./follower.ts";
 import type { History } from "./history.ts";
 import { Lists } from "./lists.ts";
+import { Owners } from "./owners.ts";
 import { Questions } from "./questions.ts";
 import type { BlockBytes } from "./schemas.ts";
 import { ClusterWatch, type WatchOptions } from "./watch.ts";
@@ -33,6 +34,7 @@ export class Source {
   readonly #watch: ClusterWatch;
   readonly #history: History;
   readonly #follower: Follower;
+  readonly #owners: Owners;
   readonly #closing = new AbortController();
   readonly #note: SourceOptions["note"];
   readonly #more = new Map<string, EventProducer>();
@@ -49,6 +51,7 @@ export class Source {
       ledger: new LedgerClient(connection.client),
       requireCluster: () => requireQuorum(connection),
     });
+    this.#owners = new Owners(this.questions, history);
     this.#watch = new ClusterWatch(connection, {
       otherClients,
       watched: () => this.feed.watched,
@@ -132,8 +135,8 @@ export class Source {
       );
       const block = bytes.toBase64();
       if ((this.#epochs.at(seq).codec.decodeBlock(bytes).batch?.bundles.length ?? 0) === 0) return { seq, block };
-      const receipt = await this.#client.receipt({ seq, operation: 0 }).catch(() => undefined);
-      return { seq, block, ...(receipt !== undefined && { receipt: receiptText(receipt, this.cluster) }) };
+      const receipt = await this.receipt(seq, 0).catch(() => undefined);
+      return { seq, block, ...(receipt !== undefined && { receipt }) };
     } catch (error) {
       const { code } = ((error as Partial<NarsesError>).data?.["answer"] ?? {}) as { readonly code?: unknown };
       if (code !== "NOT_FOUND") throw error;
@@ -144,6 +147,27 @@ export class Source {
         "seq",
       );
     }
+  }
+
+  /**
+   * Returns the receipt of an operation, as base64.
+   * @throws HttpError when there is no such operation, and the errors of the client's `receipt`.
+   */
+  async receipt(seq: number, position: number): Promise<string> {
+    try {
+      return receiptText(await this.#client.receipt({ seq, operation: position }), this.cluster);
+    } catch (error) {
+      if (!(error instanceof NarsesError)) throw error;
+      const { reason } = error.data;
+      const isUnknown = reason === "NOT_FOUND" || reason === "NOT_IN_BLOCK";
+      throw isUnknown ? new HttpError(404, "OPERATION_UNKNOWN", error.message) : error;
+    }
+  }
+
+  async accountsOf(publicKey: string, atLeast: number): Promise<Owned> {
+    // Only the history shows that an account has got another owner.
+    await this.#follower.coverageAt(atLeast);
+    return this.#owners.accountsOf(publicKey, atLeast);
   }
 
   /** Returns the bytes of a verified proof of misbehaviour. */
