@@ -1,26 +1,21 @@
 /**
  * Drives the explorer page against the demo in Chromium, as a user would. The tests open an account, pay, watch the
- * block arrive, verify the receipt, kill the primary, and expose a Byzantine replica. Set EXPLORER_SCREENSHOTS to a
- * directory to save screenshots.
+ * block arrive, verify the receipt, kill the primary, and expose a Byzantine replica.
  */
-import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer, request as forward } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { seriousFindings } from "./accessibility.ts";
 import { findChromium, HOST_NAME, launchChromium } from "./chromium.ts";
+import { startDemo, type Demo } from "./demo.ts";
+import { checkView, fill, press, saved, untilCard } from "./explorer-page.ts";
 
 const chromium = findChromium();
 if (chromium === undefined)
   process.stdout.write("explorer page in a real browser skipped: no chromium on this machine (CHROMIUM names one)\n");
 
-const program = fileURLToPath(new URL("../../packages/narses/bin/narses.js", import.meta.url));
-const pictures = process.env["EXPLORER_SCREENSHOTS"];
 /** The timeout is long enough that only a real failure reaches it, even on a heavily loaded machine. */
 const PATIENCE_MS = 60_000;
 
@@ -42,37 +37,17 @@ async function behindProxy(address: string): Promise<string> {
 }
 
 describe.runIf(chromium !== undefined)("the explorer page", () => {
-  let demo: ChildProcess;
+  let demo: Demo;
   let browser: Browser;
   let page: Page;
   let address = "";
+  let equivocator: string | null = null;
   const asked = new Set<string>();
   const wrong: string[] = [];
 
-  async function startDemo(port: string): Promise<void> {
-    demo = spawn(process.execPath, [program, "demo", "--serve", "--port", port], {
-      stdio: ["ignore", "pipe", "inherit"],
-      env: { ...process.env, NO_COLOR: "1" },
-    });
-    address = await new Promise<string>((resolve, reject) => {
-      let printed = "";
-      demo.stdout?.on("data", (chunk: Buffer) => {
-        printed += chunk.toString();
-        const found = /open (http:\S+)/.exec(printed)?.[1];
-        if (found !== undefined) resolve(found);
-      });
-      demo.once("exit", (status) => reject(new TypeError(`the demo ended with ${String(status)}: ${printed}`)));
-    });
-  }
-
-  async function stopDemo(): Promise<void> {
-    if (demo.exitCode !== null) return;
-    demo.kill("SIGINT");
-    await once(demo, "exit");
-  }
-
   beforeAll(async () => {
-    await startDemo("0");
+    demo = await startDemo();
+    ({ address } = demo);
     browser = await launchChromium(chromium ?? "");
     page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
     page.setDefaultTimeout(PATIENCE_MS);
@@ -92,34 +67,18 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
 
   afterAll(async () => {
     await browser?.close();
-    await stopDemo();
+    await demo?.stop();
   });
 
   const show = (name: string): Promise<void> =>
     page.getByRole("navigation", { name: "Views" }).getByText(name, { exact: true }).click();
-  /** Checks the view with axe-core in both colour schemes, and saves its screenshots if they are wanted. */
-  const picture = async (name: string): Promise<void> => {
-    expect.soft(await seriousFindings(browser, page)).toEqual([]);
-    if (pictures === undefined) return;
-    for (const [kind, width] of [
-      ["desktop", 1_366],
-      ["phone", 375],
-    ] as const) {
-      for (const colorScheme of ["light", "dark"] as const) {
-        await page.setViewportSize({ width, height: 900 });
-        await page.emulateMedia({ colorScheme });
-        await page.screenshot({ path: join(pictures, `${name}-${kind}-${colorScheme}.png`), fullPage: true });
-      }
-    }
-    await page.setViewportSize({ width: 1_280, height: 900 });
-    await page.emulateMedia({ colorScheme: "light" });
-  };
+  const picture = (name: string): Promise<void> => checkView(browser, page, name);
 
   /** Fills the form on "Pay"; resolves with the title of the receipt. */
   async function pay(fields: Readonly<Record<string, string>>): Promise<string> {
-    for (const [name, value] of Object.entries(fields)) await page.locator(`input[name=${name}]`).fill(value);
+    await fill(page, fields);
     await page.getByRole("button", { name: "Sign and pay" }).click();
-    const title = page.locator("#receipt h2").filter({ hasText: fields["amount"] ?? "" });
+    const title = page.locator("#receipt h2").filter({ hasText: fields["amount"] ?? "", hasNotText: "Sending" });
     await title.waitFor();
     return title.innerText();
   }
@@ -188,10 +147,17 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     },
   );
 
-  const drop = (name: string, text: string): Promise<void> =>
+  const drop = (name: string, text: string | Buffer): Promise<void> =>
     page.locator("#payment-file").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
-  test("pays each order of a dropped SEPA file once, and asks before it pays a second export", async () => {
+  /** Waits for a preview with these counts, and then pays the file. */
+  async function payFile(expected: string, results: string): Promise<void> {
+    await page.getByText(`${expected}. This preview has moved no money.`).waitFor();
+    await press(page, "Pay among the demo's banks");
+    await page.getByText(results).waitFor();
+  }
+
+  test("shows a SEPA file among the demo's accounts first, pays each order once, and asks before it pays a second export", async () => {
     await show("File");
     const [download] = await Promise.all([
       page.waitForEvent("download"),
@@ -205,26 +171,34 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
         dragged;
       }`),
     });
-    await page.getByText("Run BILLS-1: 3 paid, 0 replayed, 1 refused").waitFor();
+    await payFile("3 to pay, 1 would be refused", "Run BILLS-1: 3 paid, 0 replayed, 1 refused");
     await drop("again.xml", sample);
-    await page.getByText("Run BILLS-1: 0 paid, 3 replayed, 1 refused").waitFor();
+    await payFile("3 already paid, 1 would be refused", "Run BILLS-1: 0 paid, 3 replayed, 1 refused");
     await drop("second export.xml", sample.replace("BILLS-1", "BILLS-2"));
-    await page.getByRole("button", { name: "They are due once more" }).click();
-    await page.getByText("Run BILLS-2: 3 paid, 0 replayed, 1 refused").waitFor();
+    await press(page, "They are due once more");
+    await payFile("3 to pay, 1 would be refused", "Run BILLS-2: 3 paid, 0 replayed, 1 refused");
     await drop("edited.xml", sample.replace("1450.00", "1540.00").replace("950000.00", "95.00"));
-    await page.getByText("Run BILLS-1: 1 paid, 2 replayed, 1 refused").waitFor();
+    await page.locator("#preview").waitFor();
+    await picture("preview");
+    await payFile("1 would be refused, 2 already paid, 1 to pay", "Run BILLS-1: 1 paid, 2 replayed, 1 refused");
     expect(await page.locator("#results").innerText()).toMatch(/1450\.00 EUR.*1540\.00 EUR/);
     await picture("file");
   });
 
-  test("asks for the run of a CSV file, and explains the files that it cannot pay", async () => {
+  test("asks for the run and the encoding of a CSV file, and explains the files that it cannot pay", async () => {
     const [from, to] = await page.locator("#results .account").allInnerTexts();
     const table = `id,from,to,amount,asset,reference\n1,${from},${to},5.00,EUR,<b>Tea</b>\n`;
     await drop("tea.csv", table);
     await page.getByLabel("Name of the run").fill("tea-1");
-    await page.getByRole("button", { name: "Pay this run" }).click();
-    await page.getByText("Run tea-1: 1 paid").waitFor();
+    await press(page, "Check this run");
+    await payFile("1 to pay", "Run tea-1: 1 paid");
     expect(await page.locator("#results").innerText()).toContain("<b>Tea</b>");
+    await drop("debt.csv", Buffer.from(table.replace("5.00,EUR,<b>Tea</b>", "6.00,EUR,\xe4\xee\xeb\xe3"), "latin1"));
+    await page.getByLabel("Encoding of the file").selectOption("windows-1251");
+    await picture("encoding");
+    await press(page, "Show the rows");
+    await page.locator("#preview").getByText("долг").waitFor();
+    await picture("encoded");
     for (const [text, problem] of [
       ["", "the file is empty"],
       [table.replace("5.00", "five"), "bad.csv:2"],
@@ -244,7 +218,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
       `Paid: 12.50 EUR from you.`,
     );
     const checks = await page.locator("#receipt .checks li").allInnerTexts();
-    expect(checks).toHaveLength(9);
+    expect(checks).toHaveLength(7);
     expect(checks.every((check) => check.startsWith("✓"))).toBe(true);
     await picture("pay");
     await page.locator("#receipt").getByRole("link", { name: /^\d+$/ }).click();
@@ -263,11 +237,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     await show("Pay");
     const to = (await page.locator("#all option").first().getAttribute("value")) ?? "";
     await pay({ to, amount: "0.25" });
-    const [download] = await Promise.all([
-      page.waitForEvent("download"),
-      page.getByRole("link", { name: "Save the receipt" }).click(),
-    ]);
-    const text = readFileSync(await download.path(), "utf8");
+    const text = readFileSync(await saved(page, "Save the receipt"), "utf8");
     const { receipt, ...rest } = JSON.parse(text) as { readonly receipt: string };
     const bytes = Buffer.from(receipt, "base64");
     bytes[bytes.length >> 1]! ^= 1;
@@ -402,6 +372,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     await page.getByRole("heading", { name: /^Replica \d was caught lying/ }).waitFor();
     expect(await page.locator(".signed-pair .differs th").allInnerTexts()).toEqual(["batch"]);
     await picture("exposed");
+    equivocator = await page.locator(".replica.lying").getAttribute("data-replica");
     await makeHonest();
   });
 
@@ -432,18 +403,33 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     await picture("reset");
   });
 
+  test("the proofs that a reset has cleared stay away when the same replica lies again", async () => {
+    const liar = page.locator(`[data-replica="${equivocator}"]`);
+    await liar.getByRole("button", { name: "Make it Byzantine" }).click();
+    await press(page, "Forge answers");
+    await liar.getByText("forges answers").waitFor();
+    expect(await page.locator("#exposed").innerText()).not.toMatch(/[✓✗…]/);
+    await makeHonest();
+    await liar.getByRole("button", { name: "Make it Byzantine" }).click();
+    await press(page, "Equivocate");
+    await liar.getByText("was caught lying").waitFor();
+    await press(page, "Reset");
+    await untilAllVote();
+  });
+
   test("calls the outcome of a payment unknown when its answer is lost", async () => {
     await show("Pay");
     await page.route("**/operations", (route) => route.fetch().then(() => route.abort()), { times: 1 });
     expect(await pay({ amount: "9.75" })).toContain("Outcome unknown");
-    await page.getByRole("button", { name: "Sign and pay" }).click();
-    await page.getByText("Paid: 9.75 EUR").waitFor();
+    await press(page, "Sign and pay");
+    await untilCard(page, "Paid: 9.75 EUR");
     await page.getByText("970.00 EUR on you.").waitFor();
   });
 
   test("shows a second demo in the same tab without an alarm, and with a new key", async () => {
-    await stopDemo();
-    await startDemo(new URL(address).port);
+    await demo.stop();
+    demo = await startDemo(new URL(address).port);
+    ({ address } = demo);
     await page.getByText("The demo of this tab has ended").waitFor();
     expect(await page.locator(".banner.bad").count()).toBe(0);
     expect(await page.locator("main").innerText()).toBe("");
@@ -460,8 +446,8 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     expect(await pay({ to, amount: "2.00" })).toContain("Paid");
     await picture("second-pay");
     await show("File");
-    await page.getByRole("button", { name: "Pay the sample file" }).click();
-    await page.getByText("Run BILLS-1: 3 paid").waitFor();
+    await press(page, "Try the sample file");
+    await payFile("3 to pay, 1 would be refused", "Run BILLS-1: 3 paid");
   });
 
   test("on a phone, shows the rows of a foreign file and pays them once among the demo's banks", async () => {
@@ -472,7 +458,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     await page.locator(".answer:focus", { hasText: "Check the 2 orders of März 2027.csv" }).waitFor();
     const accept = page.getByRole("button", { name: "Pay among the demo's banks" });
     expect(await isOnScreen(accept)).toBe(true);
-    expect(await page.locator("#offer tbody tr").first().innerText()).toMatch(
+    expect(await page.locator("#preview tbody tr").first().innerText()).toMatch(
       new RegExp(`<b>Tea</b>\\s+${payer}\\s+as NL\\w{16}\\s+shop\\s+as NL\\w{16}\\s+5.00 USD\\s+as EUR`),
     );
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(PHONE.width);
@@ -480,7 +466,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     await accept.click();
     await page.getByText("Run run-1: 2 paid, 0 replayed").waitFor();
     await page.getByRole("button", { name: "Send the same file again" }).click();
-    await page.getByText("Run run-1: 0 paid, 2 replayed").waitFor();
+    await payFile("2 already paid", "Run run-1: 0 paid, 2 replayed");
     await picture("stand-ins");
     await page.locator("#results .from .account").first().click();
     await page.getByText(`Stand-in for ${payer}`).waitFor();

@@ -48,7 +48,7 @@ async function pay(page: Page, to: string): Promise<void> {
 
 describe.runIf(chromium !== undefined)("with a lying gateway", () => {
   beforeAll(async () => {
-    bank = await RunningBank.start();
+    bank = await RunningBank.start("--clients", "open");
     await bank.ledger("account", "create", "alice", "--asset", "EUR", "--opening", "100.00");
     await bank.ledger("account", "create", "shop");
     await bank.ledger("transfer", "alice", "shop", "1.00", "EUR", "--and", "alice shop 2.00 EUR");
@@ -124,6 +124,14 @@ describe.runIf(chromium !== undefined)("with a lying gateway", () => {
   ])("the view %s refuses, for the route %s, the true answer to %s", async (view, route, other) => {
     const page = await open(view, route, () => get(other));
     await eventually(async () => expect(await page.locator("main").innerText()).toMatch(/does not verify/i));
+  });
+
+  test("the receipt of another payment is not shown for a line of a statement", async () => {
+    const [wanted, other] = (await get<Movements>("transfers")).movements;
+    const page = await open(`receipts/${wanted?.seq}/0`, `blocks/${wanted?.seq}/receipts/`, () =>
+      get(`blocks/${other?.seq}/receipts/0`),
+    );
+    await page.getByText("the gateway returned the receipt of another operation").waitFor();
   });
 
   test("the state of the replicas has no tick, and invented evidence convicts nobody", async () => {

@@ -22,7 +22,8 @@ test.runIf(chromium !== undefined)("the explorer shows a takeover, and an approv
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
   page.setDefaultTimeout(60_000);
-  await page.goto(await bank.serve());
+  await bank.serve();
+  await page.goto(bank.printedAddress);
   const banner = page.getByRole("region", { name: "Pending decisions" });
   await banner.getByText(id).waitFor();
   if (pictures !== undefined) await page.screenshot({ path: join(pictures, "notices.png") });

@@ -7,10 +7,11 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { connect, encodeReceipt, parseClusterFile, type Client, type StaleAnswer } from "@narses/client";
-import { toHex, type ClusterConfig, type Receipt, type StateMachine } from "@narses/core";
+import { toHex, type ClusterConfig, type NarsesError, type Receipt, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { createLedger } from "@narses/ledger";
 import { beforeAll, describe, expect, it } from "vitest";
+import { runCommandLine } from "../../apps/ledger/src/cli/program.ts";
 import { readProvenAccount } from "../../apps/ledger/src/client/proven-account.ts";
 import type { AccountAnswer } from "../../apps/ledger/src/state-machine/questions.ts";
 import { buildVerifyPage } from "../../apps/ledger/src/receipts/verify-page.ts";
@@ -35,9 +36,12 @@ let html: string;
 let cluster: ClusterConfig;
 let clusterText: string;
 let single: string;
+let paidIn: number;
 let asked: string;
 let payments: string;
 let forged: string;
+let refused: string;
+let replayed: string;
 /** The proof of an account's record. */
 let balance: string;
 let holdings: AccountAnswer["holdings"];
@@ -79,6 +83,10 @@ async function pay(client: Client): Promise<void> {
   ]);
   const { receipt } = await client.submit({ ...transfer("rent", "12.50"), reference: "<b>rent</b> of May" });
   single = stored(receipt);
+  replayed = stored((await client.submit({ ...transfer("rent", "12.50"), reference: "<b>rent</b> of May" })).receipt);
+  paidIn = receipt.header.seq;
+  const refusal: unknown = await client.submit(transfer("car", "5000")).catch((error: unknown) => error);
+  refused = stored((refusal as NarsesError).data["receipt"] as Receipt);
   asked = stored((await client.query({ type: "account", id: "bob" }, { consistency: "ordered" })).receipt);
   const many = (await client.submitMany(["p1", "p2", "p3"].map((id, i) => transfer(id, `${i + 1}.00`)))).map(
     (settled) => {
@@ -139,29 +147,40 @@ describe("the page as a file", () => {
 describe("the page's verdicts", () => {
   it("a payment is valid, and shown with its fields", () => {
     expect(verdictsOf(single)).toEqual([
-      expect.objectContaining({ valid: true, title: "transfer 12.50 EUR from alice to bob", from: "r:1" }),
+      expect.objectContaining({ is: "valid", title: "transfer 12.50 EUR from alice to bob", from: "r:1" }),
     ]);
     expect(verdictsOf(single)[0]?.rows).toContainEqual({ name: "reference", value: "<b>rent</b> of May" });
   });
 
+  it("neither a refusal nor a replay is called valid", () => {
+    expect(verdictsOf(`${refused}\n${replayed}`)).toMatchObject([
+      { is: "refused", title: "not carried out: transfer 5000 EUR from alice to bob" },
+      { is: "replayed", title: `applied before, in block ${paidIn}: transfer 12.50 EUR from alice to bob` },
+    ]);
+  });
+
   it("the receipt of a query is not shown as an applied operation", () => {
-    expect(verdictsOf(asked)).toEqual([expect.objectContaining({ valid: true, title: "query: account" })]);
+    expect(verdictsOf(asked)).toEqual([expect.objectContaining({ is: "valid", title: "query: account" })]);
     expect(verdictsOf(asked)[0]?.rows).toContainEqual({ name: "outcome", value: "answered; a query changes nothing" });
   });
 
   it("every payment of an import is verified against the id under which it is listed", () => {
-    expect(verdictsOf(payments).map(({ valid, title }) => [valid, title])).toEqual(
-      [1, 2, 3].map((i) => [true, `transfer ${i}.00 EUR from alice to bob`]),
+    expect(verdictsOf(payments).map(({ is, title }) => [is, title])).toEqual(
+      [1, 2, 3].map((i) => ["valid", `transfer ${i}.00 EUR from alice to bob`]),
     );
     const swapped = payments.replace('"p1":0', '"p1":1').replace('"p2":1', '"p2":0');
-    expect(verdictsOf(swapped).map(({ valid }) => valid)).toEqual([false, false, true]);
-    expect(verdictsOf(payments.replace('"p3":2', '"p3":3')).map(({ valid }) => valid)).toEqual([true, true, false]);
+    expect(verdictsOf(swapped).map(({ is }) => is === "valid")).toEqual([false, false, true]);
+    expect(verdictsOf(payments.replace('"p3":2', '"p3":3')).map(({ is }) => is === "valid")).toEqual([
+      true,
+      true,
+      false,
+    ]);
   });
 
   it("a forged receipt is invalid, and the failed check is named", () => {
     expect(verdictsOf(forged)).toEqual([
       expect.objectContaining({
-        valid: false,
+        is: "invalid",
         rows: expect.arrayContaining([{ name: "failed check", value: "outcome-block" }]) as unknown,
       }),
     ]);
@@ -169,7 +188,7 @@ describe("the page's verdicts", () => {
 
   it("the proof of an account is valid, and shown with its balances, but is invalid for another cluster", () => {
     const [verdict] = verdictsOf(balance);
-    expect(verdict).toMatchObject({ valid: true, title: "state of account/alice" });
+    expect(verdict).toMatchObject({ is: "valid", title: "state of account/alice" });
     expect(holdings).toEqual([
       { asset: "EUR", balance: expect.stringMatching(/^\d+\.\d\d$/) as string, overdraft: "0.00" },
     ]);
@@ -180,7 +199,7 @@ describe("the page's verdicts", () => {
     const other = parseClusterFile(JSON.stringify({ ...cluster, name: "other" }));
     expect(linesOf(balance).flatMap((line) => judge(line, other))).toMatchObject([
       {
-        valid: false,
+        is: "invalid",
         rows: expect.arrayContaining([{ name: "failed check", value: "checkpoint-signature" }]) as unknown,
       },
     ]);
@@ -204,12 +223,48 @@ describe("the page's verdicts", () => {
   });
 });
 
+function path(name: string, content: string): string {
+  writeFileSync(join(root, name), content);
+  return join(root, name);
+}
+
+describe("the command's verdicts", () => {
+  async function verify(receipts: readonly string[], ...flags: readonly string[]): Promise<readonly [number, string]> {
+    let out = "";
+    const stream = { write: (text: string) => void (out += text) };
+    const exit = await runCommandLine(
+      [
+        "verify",
+        "receipt",
+        path("given", receipts.join("\n")),
+        "--cluster",
+        path("cluster.json", clusterText),
+        ...flags,
+      ],
+      { stdout: stream, stderr: stream, env: { NO_COLOR: "1" }, signal: new AbortController().signal },
+    );
+    return [exit, out];
+  }
+
+  it("a refusal fails the command, alone or among payments", async () => {
+    expect(await verify([single])).toEqual([0, expect.stringMatching(/^receipt +valid\n/)]);
+    expect(await verify([refused])).toEqual([4, expect.stringMatching(/^receipt +REFUSED: /)]);
+    expect(await verify([payments, refused])).toEqual([
+      4,
+      expect.stringMatching(/^REFUSED: 1 payment not applied, among 4/),
+    ]);
+    expect(JSON.parse((await verify([refused], "--json"))[1])).toMatchObject({ valid: true, refused: 1 });
+  });
+
+  it("a replay passes, and names the block of the one payment", async () => {
+    const heading = new RegExp(`^receipt +REPLAYED: it proves the payment of block ${paidIn},`);
+    expect(await verify([replayed])).toEqual([0, expect.stringMatching(heading)]);
+    expect(JSON.parse((await verify([single, replayed], "--json"))[1])).toMatchObject({ payments: 2, replayed: 1 });
+  });
+});
+
 describe.runIf(chromium !== undefined)("in Chromium", () => {
   it("shows verdicts of the files given, and asks the network for nothing", async () => {
-    const path = (name: string, content: string): string => {
-      writeFileSync(join(root, name), content);
-      return join(root, name);
-    };
     const browser = await launchChromium(chromium ?? "");
     try {
       const page = await browser.newPage({ viewport: { width: 1100, height: 1250 } });
@@ -223,16 +278,21 @@ describe.runIf(chromium !== undefined)("in Chromium", () => {
       await page.getByText("the cluster file is missing").waitFor();
       await page.setInputFiles("#cluster-input", path("cluster.json", clusterText));
       await page.getByText("1 valid, 1 not valid.").waitFor();
-      expect(await page.locator(".card.bad h2").innerText()).toContain("NOT VALID");
-      const good = page.locator(".card.good");
+      expect(await page.locator(".card.invalid h2").innerText()).toContain("NOT VALID");
+      const good = page.locator(".card.valid");
       expect(await good.locator("h2").innerText()).toContain("transfer 12.50 EUR from alice to bob");
       expect(await good.locator("dl").innerText()).toContain("<b>rent</b> of May"); // as text, not as markup
       await page.setInputFiles("#receipt-input", [
         path("day.receipts", payments),
         path("notes.txt", "no receipt"),
         path("alice.proof", balance),
+        path("car.receipt", refused),
+        path("again.receipt", replayed),
       ]);
-      await page.getByText("5 valid, 2 not valid.").waitFor();
+      await page.getByText("1 refused, 1 replayed, 5 valid, 2 not valid.").waitFor();
+      expect(await page.locator(".card.refused h2").innerText()).toMatch(
+        /^REFUSED\s+not carried out: transfer 5000 EUR/,
+      );
       await page.getByText("state of account/alice").waitFor();
       expect(asked).toEqual([url]);
       expect(wrong).toEqual([]);

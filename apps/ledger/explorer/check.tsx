@@ -3,15 +3,12 @@ import { useState } from "preact/hooks";
 import type { JSX } from "preact";
 import type { ClusterConfig } from "narses/client";
 import { FILE_BYTES_MAX, readDropped, type ReceiptLine } from "../verify-page/documents.ts";
-import { judge, type Verdict } from "../verify-page/verdict.ts";
+import { judge } from "../verify-page/verdict.ts";
 import { DropZone } from "./drop-zone.tsx";
-import { Card, Checks, Mark } from "./parts.tsx";
-import { proveReceipt, type Check } from "./proofs.ts";
+import { Card } from "./parts.tsx";
+import { proveReceipt } from "./proofs.ts";
 import { trusted } from "./trust.ts";
-
-interface Judged extends Verdict {
-  readonly checks: readonly Check[];
-}
+import { VerdictCard, type Judged } from "./verdict-card.tsx";
 
 const SHOWN_MAX = 100;
 
@@ -24,7 +21,7 @@ const judgedLine = (line: ReceiptLine, cluster: ClusterConfig): readonly Judged[
 
 async function judgeFile(file: File, cluster: ClusterConfig): Promise<readonly Judged[]> {
   const refuse = (reason: string): readonly Judged[] => [
-    { valid: false, title: "file", from: file.name, rows: [{ name: "reason", value: reason }], checks: [] },
+    { is: "invalid", title: "file", from: file.name, rows: [{ name: "reason", value: reason }], checks: [] },
   ];
   if (file.size > FILE_BYTES_MAX)
     return refuse(`it has ${file.size} bytes, more than the limit of ${FILE_BYTES_MAX}; split it by lines`);
@@ -33,6 +30,9 @@ async function judgeFile(file: File, cluster: ClusterConfig): Promise<readonly J
     case "receipts":
       return [
         ...dropped.lines.slice(0, SHOWN_MAX).flatMap((line) => judgedLine(line, cluster)),
+        ...(dropped.lines.length > SHOWN_MAX
+          ? refuse(`only its first ${SHOWN_MAX} lines were checked; use narses-ledger verify receipt for all of them`)
+          : []),
         ...(dropped.problem === undefined ? [] : refuse(dropped.problem)),
       ];
     case "cluster":
@@ -49,7 +49,11 @@ export function Check(): JSX.Element {
     const { cluster } = trusted.value ?? {};
     if (cluster === undefined) return;
     const judged = await Promise.all(files.map((file) => judgeFile(file, cluster)));
-    setVerdicts((former) => [...judged.flat(), ...former].slice(0, SHOWN_MAX));
+    // A refusal comes before the valid receipts, which could otherwise push it off the page.
+    const { good = [], bad = [] } = Object.groupBy(judged.flat(), ({ is }) =>
+      is === "refused" || is === "invalid" ? "bad" : "good",
+    );
+    setVerdicts((former) => [...bad, ...good, ...former].slice(0, SHOWN_MAX));
   };
   return (
     <>
@@ -61,24 +65,8 @@ export function Check(): JSX.Element {
           </span>
         </DropZone>
       </Card>
-      {verdicts.map(({ valid, title, from, rows, checks }, i) => (
-        <Card
-          key={`${from} ${i}`}
-          title={
-            <>
-              <Mark holds={valid}>{valid ? "valid" : "NOT VALID"}</Mark> <bdi>{title}</bdi>
-            </>
-          }
-          aside={<span class="soft">{from}</span>}
-        >
-          <Checks checks={checks} />
-          <dl class="facts">
-            {rows.map(({ name, value, hex }) => [
-              <dt key={name}>{name}</dt>,
-              <dd key={`${name} value`}>{hex === true ? <code>{value}</code> : <bdi>{value}</bdi>}</dd>,
-            ])}
-          </dl>
-        </Card>
+      {verdicts.map((verdict, i) => (
+        <VerdictCard key={`${verdict.from} ${i}`} {...verdict} />
       ))}
     </>
   );

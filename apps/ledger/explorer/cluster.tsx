@@ -3,6 +3,7 @@
  * detected. In the demo it also has buttons that inject faults.
  */
 import type { JSX } from "preact";
+import { isCleared } from "../src/demo/cleared-reports.ts";
 import type { Agreement, DemoReplica, Lie, ReplicaView } from "../src/gateway/api.ts";
 import { Banks } from "./banks.tsx";
 import { BlockTable } from "./blocks.tsx";
@@ -125,7 +126,7 @@ export function Cluster(): JSX.Element {
   if (cluster === undefined) return <p class="soft">Asking the replicas…</p>;
   const { n, f, quorum, view: current, primary, engine, agreement } = cluster;
   const liars = convicted.value
-    .filter(({ epoch }) => epoch === cluster.epoch)
+    .filter(({ name, epoch }) => epoch === cluster.epoch && !isCleared(name, demo.value?.replicas ?? []))
     .map(({ accused }) => accused)
     .filter(mayStillLie);
   const stopped = (demo.value?.replicas ?? [])

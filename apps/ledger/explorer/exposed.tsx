@@ -2,7 +2,8 @@
 import { ENGINE_TITLES } from "@narses/core";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { ClusterView, EvidenceView } from "../src/gateway/api.ts";
+import { accusedIn, sinceReset } from "../src/demo/cleared-reports.ts";
+import type { EvidenceView, ReplicaView } from "../src/gateway/api.ts";
 import { get } from "./gateway.ts";
 import { convicted, demo, view } from "./live.ts";
 import { Card, count, Mark, useLoaded } from "./parts.tsx";
@@ -11,9 +12,6 @@ import { pairIn, SignedPair } from "./signed-pair.tsx";
 import { trusted } from "./trust.ts";
 import { listed } from "./words.ts";
 
-/** A proof's name begins with the accused replica. The name is used only for grouping, and the bytes are verified. */
-const accusedIn = (name: string): string => /^replica-\d+/.exec(name)?.[0] ?? name;
-
 interface Case {
   readonly latest: EvidenceView;
   readonly earlier: number;
@@ -21,7 +19,7 @@ interface Case {
 
 /** Groups the proofs by accused replica. A Byzantine replica tends to produce many, and one is enough to show. */
 function casesOf(evidence: readonly EvidenceView[]): readonly Case[] {
-  const cases = new Map<string, Case>();
+  const cases = new Map<number, Case>();
   for (const proof of evidence) {
     const former = cases.get(accusedIn(proof.name));
     cases.set(accusedIn(proof.name), { latest: proof, earlier: former === undefined ? 0 : former.earlier + 1 });
@@ -29,11 +27,10 @@ function casesOf(evidence: readonly EvidenceView[]): readonly Case[] {
   return [...cases.values()];
 }
 
-/** Records a verified proof, so that the headline and the replica's card can name the liar. */
-function convict({ accused, epoch }: { readonly accused: number; readonly epoch: number }): void {
-  const known = convicted.peek();
-  if (!known.some((each) => each.accused === accused && each.epoch === epoch))
-    convicted.value = [...known, { accused, epoch }];
+/** Records the latest verified proof against a replica, so that the headline and its card can name the liar. */
+function convict(name: string, { accused, epoch }: { readonly accused: number; readonly epoch: number }): void {
+  const others = convicted.peek().filter((each) => each.accused !== accused || each.epoch !== epoch);
+  convicted.value = [...others, { name, accused, epoch }];
 }
 
 /**
@@ -47,7 +44,7 @@ function Evidence({ latest, earlier }: Case): JSX.Element {
     if (trusted.value === undefined) return "no cluster is trusted yet";
     const verified = proveEvidence(Uint8Array.fromBase64(evidence), trusted.value.cluster);
     if (typeof verified === "string") return verified;
-    convict(verified);
+    convict(name, verified);
     return { ...verified, pair: pairIn(Uint8Array.fromBase64(evidence), trusted.value.cluster) };
   }, [name]);
   useEffect(() => {
@@ -97,7 +94,7 @@ const WORDS: Readonly<Record<string, string>> = {
 };
 
 /** Merges the reports of the same offence from several replicas. */
-function refusalsOf({ replicas }: ClusterView): readonly Refusal[] {
+function refusalsOf(replicas: readonly Pick<ReplicaView, "replica" | "rejections">[]): readonly Refusal[] {
   const found = new Map<string, Refusal>();
   for (const { replica, rejections } of replicas) {
     for (const { from, code, detail, count: times } of rejections) {
@@ -121,10 +118,8 @@ export function Exposed(): JSX.Element | null {
   const cluster = view.value;
   if (cluster === undefined) return null;
   const { f, engine } = cluster;
-  const isShown = (replica: number): boolean => demo.value?.replicas[replica]?.pardoned !== true;
-  const evidence = cluster.evidence.filter(({ name }) => isShown(Number(accusedIn(name).replace("replica-", ""))));
-  const distrust = cluster.distrust.filter(({ replica }) => isShown(replica));
-  const refusals = refusalsOf(cluster).filter(({ from }) => isShown(from));
+  const { evidence, distrust, replicas } = sinceReset(cluster, demo.value?.replicas ?? []);
+  const refusals = refusalsOf(replicas);
   const nothing = evidence.length === 0 && refusals.length === 0 && distrust.length === 0;
   return (
     <Card id="exposed" title="Detected misbehaviour">
@@ -138,7 +133,7 @@ export function Exposed(): JSX.Element | null {
       )}
       <ul class="lies">
         {casesOf(evidence).map((each) => (
-          <Evidence key={accusedIn(each.latest.name)} {...each} />
+          <Evidence key={String(accusedIn(each.latest.name))} {...each} />
         ))}
         {refusals.map(({ from, code, detail, by, count: times }) => (
           <li key={`${from} ${code}`} class="lie">

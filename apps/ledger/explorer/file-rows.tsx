@@ -1,10 +1,15 @@
 /** The table of a payment file's rows, before or after they are paid. */
 import type { JSX } from "preact";
-import type { FileRow, PaidRow } from "../src/demo/file-api.ts";
+import type { PaidRow, PreviewRow } from "../src/demo/file-api.ts";
 import { AccountLink, BlockLink, grouped, Texts } from "./parts.tsx";
 
+type Row = PreviewRow | PaidRow;
+
+const EXPECTATIONS = { paid: "to pay", replayed: "already paid", refused: "would be refused", unpaid: "not due" };
+const TONES = { paid: "plus", replayed: "plus", refused: "refusal", unpaid: "soft" };
+
 interface AccountProps {
-  readonly row: FileRow | PaidRow;
+  readonly row: Row;
   readonly side: "from" | "to";
 }
 
@@ -26,19 +31,38 @@ function Account({ row, side }: AccountProps): JSX.Element {
   );
 }
 
-const Result = ({ status, block, message }: PaidRow): JSX.Element => (
-  <td class="result">
-    <b class={status === "refused" ? "refusal" : "plus"}>{status}</b>{" "}
-    {block !== undefined && (
-      <>
-        {status === "replayed" ? "from" : "in"} block <BlockLink seq={block} />
-      </>
-    )}
-    {message !== undefined && <bdi class="remark">{message}</bdi>}
-  </td>
-);
+/** Returns what became of a row, or what would become of it. */
+function fateOf(row: Row): string {
+  if (row.code === "NOT_DUE") return "not due";
+  if ("status" in row) return row.status;
+  return row.expected === undefined ? "not checked" : EXPECTATIONS[row.expected];
+}
 
-export const FileRows = ({ rows }: { readonly rows: readonly (FileRow | PaidRow)[] }): JSX.Element => (
+/** Counts the rows of a preview by their fate. */
+export function summaryOf(rows: readonly PreviewRow[]): string {
+  const counts = [...Map.groupBy(rows, fateOf)].map(([fate, { length }]) => `${length} ${fate}`);
+  return `${counts.join(", ")}. This preview has moved no money.`;
+}
+
+function Result({ row }: { readonly row: Row }): JSX.Element {
+  const { block, message } = row;
+  const status = "status" in row ? row.status : row.expected;
+  // A row that is still to pay must not look like a paid one.
+  const tone = status === "paid" && !("status" in row) ? "" : TONES[status ?? "unpaid"];
+  return (
+    <td class="result">
+      <b class={tone}>{fateOf(row)}</b>{" "}
+      {block !== undefined && (
+        <>
+          {"status" in row && status === "replayed" ? "from" : "in"} block <BlockLink seq={block} />
+        </>
+      )}
+      {message !== undefined && <bdi class="remark">{message}</bdi>}
+    </td>
+  );
+}
+
+export const FileRows = ({ rows }: { readonly rows: readonly Row[] }): JSX.Element => (
   <table class="lines file-rows">
     <thead>
       <tr>
@@ -46,7 +70,7 @@ export const FileRows = ({ rows }: { readonly rows: readonly (FileRow | PaidRow)
         <th>from</th>
         <th>to</th>
         <th class="right">amount</th>
-        {rows.some((row) => "status" in row) && <th>result</th>}
+        <th>{rows.some((row) => "status" in row) ? "result" : "expected"}</th>
       </tr>
     </thead>
     <tbody>
@@ -64,7 +88,7 @@ export const FileRows = ({ rows }: { readonly rows: readonly (FileRow | PaidRow)
               <span class="stand-in"> as {row.asset}</span>
             )}
           </td>
-          {"status" in row && <Result {...row} />}
+          <Result row={row} />
         </tr>
       ))}
     </tbody>

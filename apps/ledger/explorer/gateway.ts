@@ -18,6 +18,19 @@ export class Refused extends Error {
     this.field = field;
     this.receipt = receipt;
   }
+
+  /** Whether the gateway says that it has not passed the request on. A timeout of a proxy leaves that open. */
+  get isDefinite(): boolean {
+    return this.code === "CLUSTER_UNREACHABLE" || (this.status >= 400 && this.status < 500 && this.status !== 408);
+  }
+}
+
+export const NO_ANSWER = "the replicas do not answer";
+
+/** Describes an error as a clause. The advice in a timeout's message is meant for programs, and would mislead here. */
+export function causeOf(error: unknown): string {
+  if (error instanceof Refused && (error.code === "TIMEOUT" || error.code === "IN_DOUBT")) return NO_ANSWER;
+  return error instanceof Error ? error.message : String(error);
 }
 
 /** The feed sends something every five seconds. One that is silent for this long has lost its connection. */
@@ -26,19 +39,30 @@ const SILENCE_MS = 12_000;
 const TOKEN = "narses.token";
 /** The access token for gateways that require one. It is kept until the tab is closed. */
 export const token: Signal<string> = signal(sessionStorage.getItem(TOKEN) ?? "");
-/** True when the gateway has refused the token or requires one. */
-export const wantsToken: Signal<boolean> = signal(false);
+/** Why the gateway has refused the token, as a clause. */
+export const tokenProblem: Signal<string | undefined> = signal(undefined);
 
 export function setToken(text: string): void {
   token.value = text.trim();
   sessionStorage.setItem(TOKEN, token.value);
-  wantsToken.value = false;
+  tokenProblem.value = undefined;
+}
+
+/** The gateway words these refusals for programs, so the page has its own words for them. */
+function tokenRefused(status: number, used: string): Refused {
+  const unknown = used === "" ? "this gateway requires a token" : "this gateway does not know the token of this tab";
+  const message = status === 401 ? unknown : "the token of this tab may only read";
+  if (used === token.peek()) tokenProblem.value = message;
+  return new Refused(status, { code: status === 401 ? "TOKEN_NEEDED" : "ROLE_LACKING", message });
 }
 
 async function request(path: string, init: RequestInit): Promise<Response> {
+  const used = token.peek();
+  // A header cannot hold other characters, and the browser's error would pass for a lost connection.
+  if (!/^[ -~]*$/.test(used)) throw tokenRefused(401, used);
   const headers = {
     [PAGE_HEADER]: "1",
-    ...(token.value !== "" && { authorization: `Bearer ${token.value}` }),
+    ...(used !== "" && { authorization: `Bearer ${used}` }),
     ...(init.body !== undefined && { "content-type": "application/json" }),
   };
   let response: Response;
@@ -54,7 +78,7 @@ async function request(path: string, init: RequestInit): Promise<Response> {
   }
   if (response.ok) return response;
   const body = (await response.json().catch(() => ({}))) as Partial<ApiError>;
-  if (response.status === 401) wantsToken.value = true;
+  if (response.status === 401 || body.error?.code === "ROLE_LACKING") throw tokenRefused(response.status, used);
   throw new Refused(
     response.status,
     body.error ?? { code: "INTERNAL", message: `the gateway answered ${response.status}` },
@@ -74,6 +98,7 @@ export const post = async <T>(path: string, body: unknown): Promise<T> =>
  */
 export async function* events(abort: AbortSignal): AsyncGenerator<{ readonly event: string; readonly data: unknown }> {
   const { body } = await request("feed", { signal: abort });
+  tokenProblem.value = undefined;
   if (body === null) return;
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   let text = "";

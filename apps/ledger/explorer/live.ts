@@ -5,7 +5,7 @@
 import { computed, signal, type ReadonlySignal, type Signal } from "@preact/signals";
 import type { Arrow, BlockSummary, ClusterView, DemoView } from "../src/gateway/api.ts";
 import type { Digest } from "narses/client";
-import { events, get, Refused } from "./gateway.ts";
+import { events, get, Refused, token } from "./gateway.ts";
 import { epochsOf, proveBlock, proveResults, type Proof, type ProvenBlock } from "./proofs.ts";
 import { rateOf, type Point } from "./series.ts";
 import { impostor, judgeCluster, rememberDemo, trusted } from "./trust.ts";
@@ -13,8 +13,13 @@ import { impostor, judgeCluster, rememberDemo, trusted } from "./trust.ts";
 export const view: Signal<ClusterView | undefined> = signal(undefined);
 /** The view that this page saw before the current one. */
 export const formerView: Signal<number | undefined> = signal(undefined);
-/** The replicas against which this page has verified a proof. A replica id holds only within its epoch. */
-export const convicted: Signal<readonly { readonly accused: number; readonly epoch: number }[]> = signal([]);
+/** A proof that this page has verified. A replica id holds only within its epoch. */
+interface Conviction {
+  readonly name: string;
+  readonly accused: number;
+  readonly epoch: number;
+}
+export const convicted: Signal<readonly Conviction[]> = signal([]);
 /** The recent blocks, latest first. */
 export const blocks: Signal<readonly BlockSummary[]> = signal([]);
 export const arrows: Signal<readonly Arrow[]> = signal([]);
@@ -22,6 +27,10 @@ export const arrows: Signal<readonly Arrow[]> = signal([]);
 export const demo: Signal<DemoView | undefined> = signal(undefined);
 /** The reason why the feed is interrupted. */
 export const lost: Signal<string | undefined> = signal(undefined);
+// The reason may have been the former token.
+token.subscribe(() => {
+  lost.value = undefined;
+});
 
 const BLOCKS_MAX = 200;
 

@@ -7,16 +7,18 @@ import { Accounts } from "./accounts.tsx";
 import { BlockPage, Blocks } from "./blocks.tsx";
 import { Check } from "./check.tsx";
 import { Cluster } from "./cluster.tsx";
-import { setToken, wantsToken } from "./gateway.ts";
+import { setToken, token, tokenProblem } from "./gateway.ts";
 import { demo, follow, lost, view } from "./live.ts";
 import { Notices } from "./notices.tsx";
 import { Pay } from "./pay.tsx";
 import { PaymentFile } from "./payment-file.tsx";
 import { Payments } from "./payments.tsx";
+import { ReceiptPage } from "./receipt.tsx";
 import { Found, SearchBox } from "./search.tsx";
 import { Account } from "./statement.tsx";
 import { nextTheme, theme } from "./theme.ts";
 import { confirmCluster, expectsDemo, impostor, trusted } from "./trust.ts";
+import { capitalised } from "./words.ts";
 import "./style.css";
 
 const hash = signal(location.hash);
@@ -50,6 +52,12 @@ const VIEWS: readonly (readonly [name: string, title: string])[] = [
   ["verify", "Verify"],
 ];
 
+const NoView = (): JSX.Element => (
+  <p>
+    There is no such view. <a href="#/">Back to the cluster</a>
+  </p>
+);
+
 function Shown(): JSX.Element {
   const { name, rest, query } = route.value;
   const before = query.get("before");
@@ -66,6 +74,10 @@ function Shown(): JSX.Element {
       return <Payments before={before ?? undefined} />;
     case "accounts":
       return rest === "" ? <Accounts offset={Number(query.get("offset") ?? 0)} /> : <Account key={rest} id={rest} />;
+    case "receipts": {
+      const [, seq, position] = /^(\d+)\/(\d+)$/.exec(rest) ?? [];
+      return seq === undefined ? <NoView /> : <ReceiptPage key={rest} seq={Number(seq)} position={Number(position)} />;
+    }
     case "pay":
       return <Pay />;
     case "file":
@@ -79,11 +91,7 @@ function Shown(): JSX.Element {
     case "search":
       return <Found before={query.get("before") ?? undefined} text={query.get("q") ?? ""} />;
     default:
-      return (
-        <p>
-          There is no such view. <a href="#/">Back to the cluster</a>
-        </p>
-      );
+      return <NoView />;
   }
 }
 
@@ -116,18 +124,20 @@ function Trust(): JSX.Element | null {
 
 function Token(): JSX.Element | null {
   const [text, setText] = useState("");
-  if (!wantsToken.value) return null;
+  if (tokenProblem.value === undefined) return null;
   return (
     <form
       class="banner"
       onSubmit={(event) => {
         event.preventDefault();
         setToken(text);
+        setText("");
       }}
     >
+      <span role="alert">{capitalised(tokenProblem.value)}.</span>{" "}
       <label>
-        This gateway requires a token{" "}
-        <input type="password" value={text} onInput={({ currentTarget }) => setText(currentTarget.value)} />
+        {token.value === "" ? "Token" : "Another token"}{" "}
+        <input type="password" required value={text} onInput={({ currentTarget }) => setText(currentTarget.value)} />
       </label>{" "}
       <button type="submit" class="small">
         Use it
@@ -182,14 +192,14 @@ const Page = (): JSX.Element => (
     <Token />
     <Trust />
     {impostor.value === undefined && <Notices />}
-    {lost.value !== undefined && impostor.value === undefined && !wantsToken.value && (
+    {lost.value !== undefined && impostor.value === undefined && lost.value !== tokenProblem.value && (
       <p class="banner bad" role="alert">
         Live updates have stopped: {lost.value}.
       </p>
     )}
     <main id="main" tabIndex={-1}>
       {trusted.value === undefined || impostor.value !== undefined ? (
-        <p class="soft">{impostor.value === undefined ? "Connecting…" : ""}</p>
+        <p class="soft">{impostor.value === undefined && tokenProblem.value === undefined ? "Connecting…" : ""}</p>
       ) : (
         <Shown />
       )}

@@ -1,7 +1,7 @@
 /** Small components that several views share. Text is always inserted as text, never as markup. */
 import { useEffect, useState } from "preact/hooks";
 import type { ComponentChildren, JSX } from "preact";
-import { Refused } from "./gateway.ts";
+import { Refused, token } from "./gateway.ts";
 import type { Check } from "./proofs.ts";
 
 type Node = JSX.Element;
@@ -133,7 +133,7 @@ export type Loaded<T> =
   | { readonly state: "here"; readonly value: T }
   | { readonly state: "failed"; readonly error: unknown; readonly value?: T };
 
-/** Runs `load` again whenever `keys` change. The previous value stays available while the new one loads. */
+/** Runs `load` again whenever `keys` or the token change. The previous value stays available while the new one loads. */
 export function useLoaded<T>(load: (abort: AbortSignal) => Promise<T>, keys: readonly unknown[]): Loaded<T> {
   const [loaded, setLoaded] = useState<Loaded<T>>({ state: "loading" });
   useEffect(() => {
@@ -144,6 +144,6 @@ export function useLoaded<T>(load: (abort: AbortSignal) => Promise<T>, keys: rea
       (error: unknown) => void (abort.signal.aborted || setLoaded({ state: "failed", error })),
     );
     return () => abort.abort();
-  }, keys);
+  }, [...keys, token.value]);
   return loaded;
 }

@@ -1,15 +1,15 @@
-/** The demo's view that hands a payment file to the banks, and shows the result of each row. */
+/** The demo's view that hands a payment file to the banks. It shows each row before and after the payment. */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import {
   DROPPED_BYTES_MAX,
   TOO_LARGE,
   type DroppedFile,
-  type FileOffer,
+  type FilePreview,
   type FileResults,
 } from "../src/demo/file-api.ts";
 import { DropZone } from "./drop-zone.tsx";
-import { Offer } from "./file-offer.tsx";
+import { EncodingChoice, Preview } from "./file-preview.tsx";
 import { FileRows } from "./file-rows.tsx";
 import { get, post, Refused } from "./gateway.ts";
 import { Card, Problem } from "./parts.tsx";
@@ -17,9 +17,9 @@ import { save } from "./save.ts";
 
 type Step =
   | { readonly is: "waiting"; readonly file: DroppedFile }
-  | { readonly is: "offered"; readonly offer: FileOffer; readonly file: DroppedFile }
+  | { readonly is: "shown"; readonly rows: FilePreview; readonly file: DroppedFile }
   | { readonly is: "done"; readonly results: FileResults; readonly file: DroppedFile }
-  | { readonly is: "stopped"; readonly error: unknown; readonly file?: DroppedFile };
+  | { readonly is: "stopped"; readonly error: unknown; readonly file?: DroppedFile; readonly wasPaying?: true };
 
 const SAMPLE_NAME = "bills.xml";
 const sample = async (): Promise<string> => (await get<{ readonly sample: string }>("demo/file")).sample;
@@ -28,6 +28,8 @@ function Results({ bank, run, rows, again }: FileResults & { readonly again: () 
   const counts = ["paid", "replayed", "refused"].map(
     (kind) => `${rows.filter(({ status }) => status === kind).length} ${kind}`,
   );
+  const notDue = rows.filter(({ status }) => status === "unpaid").length;
+  if (notDue > 0) counts.push(`${notDue} not due`);
   return (
     <Card id="results" title={`Run ${run}: ${counts.join(", ")}`}>
       <p class="soft">
@@ -43,52 +45,35 @@ function Results({ bank, run, rows, again }: FileResults & { readonly again: () 
   );
 }
 
-interface StoppedProps {
-  readonly error: unknown;
-  readonly file?: DroppedFile;
-  readonly send: (file: DroppedFile) => unknown;
+interface StoppedProps extends Omit<Extract<Step, { is: "stopped" }>, "is"> {
+  readonly preview: (file: DroppedFile) => unknown;
+  readonly pay: (file: DroppedFile) => unknown;
 }
 
-/** Explains why a file has no results, and offers the way on. */
-function Stopped({ error, file, send }: StoppedProps): JSX.Element {
+/** Explains why a file has no preview or no results, and offers the way on. */
+function Stopped({ error, file, wasPaying, preview, pay }: StoppedProps): JSX.Element {
   if (file === undefined) return <Problem error={error} />;
-  if (!(error instanceof Refused) || error.status === 0 || error.status >= 500)
+  if (wasPaying === true && !(error instanceof Refused && error.isDefinite))
     return (
       <p class="incomplete">
         No answer came, so the orders may have been paid, or may still be. It is safe to{" "}
-        <button type="button" class="small" onClick={() => send(file)}>
+        <button type="button" class="small" onClick={() => pay(file)}>
           send the file again
         </button>
       </p>
     );
-  if (error.code === "RUN_REPEATED")
-    return (
-      <p class="incomplete">
-        This new run equals a recent one, so it may be a second export of the same orders. Nothing was paid.{" "}
-        <button type="button" class="small" onClick={() => send({ ...file, repeat: true })}>
-          They are due once more
-        </button>
-      </p>
-    );
-  if (error.code !== "RUN_MISSING") return <Problem error={error} />;
+  const needsEncoding = error instanceof Refused && error.code === "ENCODING_NEEDED";
   return (
-    <form
-      class="form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        const batchId = new FormData(event.currentTarget).get("run");
-        if (typeof batchId === "string") send({ ...file, batchId: batchId.trim() });
-      }}
-    >
-      <p>This file does not name its run. Use the same name whenever you send this file or a correction of it.</p>
-      <label>
-        <span>Name of the run, such as rent-january</span>
-        <input name="run" autocomplete="off" required />
-      </label>
-      <button type="submit" class="primary">
-        Pay this run
-      </button>
-    </form>
+    <>
+      {needsEncoding ? (
+        <p class="incomplete">
+          <bdi>{file.name}</bdi> is not valid {file.encoding ?? "UTF-8"}. Choose the encoding in which it was saved.
+        </p>
+      ) : (
+        <Problem error={error} />
+      )}
+      {(needsEncoding || file.encoding !== undefined) && <EncodingChoice file={file} preview={preview} />}
+    </>
   );
 }
 
@@ -97,27 +82,34 @@ export function PaymentFile(): JSX.Element {
   const answerBox = useRef<HTMLDivElement>(null);
   // On a phone the rows begin below the screen, and the button that had the focus is gone.
   useEffect(() => {
-    if (step?.is !== "offered" && step?.is !== "done") return;
+    if (step?.is !== "shown" && step?.is !== "done") return;
     answerBox.current?.focus({ preventScroll: true });
     answerBox.current?.scrollIntoView();
   }, [step]);
   const stop = (error: unknown): void => setStep({ is: "stopped", error });
-  const send = async (file: DroppedFile): Promise<void> => {
+  const preview = async (file: DroppedFile): Promise<void> => {
     setStep({ is: "waiting", file });
     try {
-      const answer = await post<FileResults | FileOffer>("demo/file", file);
-      setStep("offered" in answer ? { is: "offered", offer: answer, file } : { is: "done", results: answer, file });
+      setStep({ is: "shown", rows: await post<FilePreview>("demo/file/preview", file), file });
     } catch (error) {
       setStep({ is: "stopped", error, file });
+    }
+  };
+  const pay = async (file: DroppedFile): Promise<void> => {
+    setStep({ is: "waiting", file });
+    try {
+      setStep({ is: "done", results: await post<FileResults>("demo/file/pay", file), file });
+    } catch (error) {
+      setStep({ is: "stopped", error, file, wasPaying: true });
     }
   };
   const take = async ([file, ...more]: readonly File[]): Promise<void> => {
     if (file === undefined || step?.is === "waiting") return;
     if (more.length > 0) return stop("Drop one file at a time. None of these was sent.");
     if (file.size > DROPPED_BYTES_MAX) return stop(TOO_LARGE);
-    await send({ name: file.name, content: new Uint8Array(await file.arrayBuffer()).toBase64(), standIns: "offer" });
+    await preview({ name: file.name, content: new Uint8Array(await file.arrayBuffer()).toBase64() });
   };
-  const paySample = async (): Promise<void> => take([new File([await sample()], SAMPLE_NAME)]);
+  const trySample = async (): Promise<void> => take([new File([await sample()], SAMPLE_NAME)]);
   const saveSample = async (): Promise<void> => save(SAMPLE_NAME, await sample(), "application/xml");
   return (
     <>
@@ -133,8 +125,8 @@ export function PaymentFile(): JSX.Element {
           </span>
         </DropZone>
         <p class="buttons">
-          <button type="button" class="primary" onClick={() => void paySample().catch(stop)}>
-            Pay the sample file
+          <button type="button" class="primary" onClick={() => void trySample().catch(stop)}>
+            Try the sample file
           </button>
           <button type="button" onClick={() => void saveSample().catch(stop)}>
             Save the sample to edit it
@@ -146,12 +138,12 @@ export function PaymentFile(): JSX.Element {
               <bdi>{step.file.name}</bdi> waits for the replicas. No other file is taken until they answer.
             </p>
           )}
-          {step?.is === "stopped" && <Stopped {...step} send={send} />}
+          {step?.is === "stopped" && <Stopped {...step} preview={preview} pay={pay} />}
         </div>
       </Card>
       <div ref={answerBox} class="answer" tabIndex={-1}>
-        {step?.is === "offered" && <Offer {...step.offer} file={step.file} send={send} />}
-        {step?.is === "done" && <Results {...step.results} again={() => void send(step.file)} />}
+        {step?.is === "shown" && <Preview {...step.rows} file={step.file} preview={preview} pay={pay} />}
+        {step?.is === "done" && <Results {...step.results} again={() => void preview(step.file)} />}
       </div>
     </>
   );

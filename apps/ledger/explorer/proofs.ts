@@ -15,6 +15,7 @@ import {
 } from "narses/client";
 import { NULL_DIGEST } from "@narses/core";
 import type { Outcome } from "../src/gateway/api.ts";
+import type { LedgerBlock } from "../src/postings/block.ts";
 
 export interface Check {
   readonly text: string;
@@ -109,6 +110,22 @@ export function proveReceipt(
   );
 }
 
+/** Verifies that a receipt is that of the operation at `position` of a verified block. */
+export function proveReceiptOf(
+  receipt: string,
+  cluster: ClusterConfig,
+  { hash, operations }: LedgerBlock,
+  position: number,
+): Proof<VerifiedReceipt> {
+  const wanted = operations[position];
+  const isWanted = ({ block, client, rid, operation, result }: VerifiedReceipt): boolean =>
+    block === hash &&
+    sameQuestion([client, rid, operation, result], [wanted?.client, wanted?.rid, wanted?.operation, wanted?.result]);
+  return andThen(proveReceipt(receipt, cluster), "It is the receipt that this page asked for", (verified) =>
+    isWanted(verified) ? undefined : "the gateway returned the receipt of another operation",
+  );
+}
+
 function bundleIn(receipt: Uint8Array, cluster: ClusterConfig): Uint8Array {
   const decoded = epochsOf(cluster).in(receipt).codec.decodeReceipt(receipt);
   return decoded.ok ? decoded.value.bundle : new Uint8Array();
@@ -130,7 +147,7 @@ export function provenOutcome(
   const bytes = Uint8Array.fromBase64(outcome.receipt ?? "");
   const { value } = proveReceipt(bytes, cluster, operation);
   if (value?.kind !== "apply" || !bytesEqual(bundleIn(bytes, cluster), bundle))
-    throw new TypeError("the gateway's answer does not verify, so the outcome is unknown; try again");
+    throw new TypeError("the gateway's answer does not verify, so the outcome is unknown");
   const { seq, result } = value;
   if (result.status === "ok") return { ...outcome, status: "ok", seq, result: result.value };
   const status = result.status === "rejected" ? "refused" : "not-executed";

@@ -24,6 +24,7 @@ import {
   whenOf,
   type Loaded,
 } from "./parts.tsx";
+import { SaveClusterFile } from "./proof-files.tsx";
 import { PaymentMark } from "./row-marks.tsx";
 import { save } from "./save.ts";
 
@@ -47,7 +48,8 @@ const StatementTable = ({ lines, id }: { readonly lines: readonly Line[]; readon
       {lines.map(({ seq, position, asset, timestampMs, from, to, change, after, differs, reference, memo }, i) => (
         <tr key={`${seq}.${position}.${i}`}>
           <td class="third">
-            <BlockLink seq={seq} /> <PaymentMark seq={seq} position={position} listed={lines} account={id} />
+            <BlockLink seq={seq} /> <PaymentMark seq={seq} position={position} listed={lines} account={id} />{" "}
+            <a href={`#/receipts/${seq}/${position}`}>receipt</a>
           </td>
           <td class="extra">{whenOf(timestampMs)}</td>
           <td class="first">
@@ -148,7 +150,8 @@ function SaveStatement({ id }: { readonly id: string }): JSX.Element {
       {failure !== undefined && <span class="problem">The statement was not saved: {failure} </span>}
       <button type="button" class="small" disabled={isBusy} onClick={onClick}>
         {isBusy ? "Loading all lines…" : "Save as CSV"}
-      </button>
+      </button>{" "}
+      <SaveClusterFile />
     </>
   );
 }

@@ -1,7 +1,7 @@
 /** The demo's banks pay visitors' files, on a ledger without replicas. */
 import { expect, test } from "vitest";
 import type { Bank } from "../src/demo/banks.ts";
-import type { DroppedFile, FileOffer, FileResults } from "../src/demo/file-api.ts";
+import type { DroppedFile, FileResults } from "../src/demo/file-api.ts";
 import { FileDesk } from "../src/demo/file-desk.ts";
 import { BANKS, ibanOf } from "../src/demo/founding.ts";
 import { StandInAccounts } from "../src/demo/stand-in-accounts.ts";
@@ -37,13 +37,16 @@ function openDesk(standInsMax?: number) {
   })) as unknown as readonly Bank[];
   const standIns = new StandInAccounts(fakeLedgerClient(bench, "DAMS"), banks, standInsMax);
   const desk = new FileDesk(banks, standIns, new AbortController().signal);
-  const send = (text: string, options: Partial<DroppedFile>) =>
-    desk.take({ name: "own", content: Buffer.from(text).toString("base64"), ...options });
+  const fileOf = (content: string | Uint8Array, options: Partial<DroppedFile>): DroppedFile => ({
+    name: "own",
+    content: Buffer.from(content).toString("base64"),
+    ...options,
+  });
   return {
     bench,
-    send,
-    offer: async (text: string) => (await send(text, { standIns: "offer" })) as FileOffer,
-    pay: async (text: string, batchId?: string) => (await send(text, { standIns: "pay", batchId })) as FileResults,
+    preview: (content: string | Uint8Array, options: Partial<DroppedFile> = {}) =>
+      desk.preview(fileOf(content, options)),
+    pay: (text: string, batchId?: string) => desk.pay(fileOf(text, { batchId })),
   };
 }
 
@@ -54,11 +57,11 @@ const WAGES = pain001(iban(1), [
   { id: "A", to: iban(3), amount: "1900.00" },
 ]);
 
-test("an offer submits nothing, and its rows are then paid once", async () => {
-  const { bench, offer, pay } = openDesk();
+test("a preview submits nothing, and its rows are then paid once", async () => {
+  const { bench, preview, pay } = openDesk();
   const before = bench.seq;
-  const { offered, needsRun } = await offer(WAGES);
-  expect([bench.seq, needsRun]).toEqual([before, false]);
+  const { rows: offered, batchId } = await preview(WAGES);
+  expect([bench.seq, batchId]).toEqual([before, undefined]);
   expect(offered.map(({ inFile }) => inFile)).toEqual(
     [2, 3].map((n) => ({ from: iban(1), to: iban(n), asset: "EUR" })),
   );
@@ -73,9 +76,9 @@ test("an offer submits nothing, and its rows are then paid once", async () => {
 });
 
 test("each bank pays for its own stand-ins, which a correction of the file keeps", async () => {
-  const { offer, pay } = openDesk();
+  const { preview, pay } = openDesk();
   const chain = Array.from({ length: 20 }, (_, i) => `${i},c${i},c${i + 1},5,EUR`);
-  expect((await offer(table(...chain))).needsRun).toBe(true);
+  expect((await preview(table(...chain))).batchId).toBe("run-1");
   const first = await pay(table(...chain), "chain");
   expect(first.bank).toBe("Damson Bank, Medlar Bank, Quince Bank and Tamarillo Bank");
   expect(first.rows).toMatchObject(chain.map((_, i) => ({ id: String(i), status: "paid" })));
@@ -86,9 +89,9 @@ test("each bank pays for its own stand-ins, which a correction of the file keeps
 });
 
 test("an objection of the last bank keeps the others from paying", async () => {
-  const { bench, offer, pay } = openDesk();
+  const { bench, preview, pay } = openDesk();
   const rows = Array.from({ length: 20 }, (_, i) => `${i},c${i},shop,5,EUR`);
-  const { offered } = await offer(table(...rows));
+  const { rows: offered } = await preview(table(...rows));
   const last = rows.filter((_, i) => offered[i]?.from.includes("TAMA"));
   await pay(table(...last), "first");
   await expect(pay(table(...rows), "second")).rejects.toMatchObject({ status: 422, code: "RUN_REPEATED" });
@@ -105,20 +108,52 @@ test("other currencies become EUR, the demo's accounts stay, and a stand-in's mo
   expect(bench.balance(CUSTOMER, "EUR")).toBe("12.50");
 });
 
-test("a foreign file is refused if it is invalid, or if the request does not allow stand-ins", async () => {
-  const { offer, send } = openDesk();
-  await expect(offer(table("1,a,b,five,USD"))).rejects.toMatchObject({
+test("a foreign file is refused if it is invalid", async () => {
+  const { preview } = openDesk();
+  await expect(preview(table("1,a,b,five,USD"))).rejects.toMatchObject({
     code: "FILE_INVALID",
     message: expect.stringContaining("own:2: column 4 (amount)"),
   });
-  await expect(send(WAGES, {})).rejects.toMatchObject({ status: 422, code: "ACCOUNT_UNKNOWN" });
+});
+
+test("a preview tells paid, refused and payable rows from those that wait for a stand-in", async () => {
+  const { bench, preview, pay } = openDesk();
+  const [paid] = (await pay(table("1,a,b,5,EUR", "2,a,b,6,EUR"), "run-1")).rows;
+  const { rows } = await preview(
+    table("1,a,b,5,EUR", "2,a,b,7,EUR", "3,a,b,8,EUR", `4,${CUSTOMER},b,9,EUR`, "5,a,new,1,EUR", "6,b,a,99,EUR"),
+  );
+  expect(rows.map(({ expected, code }) => code ?? expected)).toEqual([
+    "replayed",
+    "IDEMPOTENCY_CONFLICT",
+    "paid",
+    "OVERDRAFT",
+    undefined,
+    undefined,
+  ]);
+  expect(rows[0]?.block).toBe(paid?.block);
+  expect(bench.balance(paid?.to ?? "", "EUR")).toBe("11.00");
+});
+
+test("a preview shows the rows of a repeated run with the objection", async () => {
+  const { preview, pay } = openDesk();
+  const file = table("1,a,b,5,EUR");
+  await pay(file, "january");
+  expect(await preview(file)).toMatchObject({ rows: [{ id: "1" }], objection: { code: "RUN_REPEATED" } });
+  expect(await preview(file, { repeat: true })).toMatchObject({ rows: [{ expected: "paid" }] });
+});
+
+test("a file that is not UTF-8 is read only in the encoding that the visitor names", async () => {
+  const { preview } = openDesk();
+  const file = Buffer.from("id,from,to,amount,asset,reference\n1,a,b,5,EUR,\xe4\xee\xeb\xe3\n", "latin1");
+  await expect(preview(file)).rejects.toMatchObject({ status: 422, code: "ENCODING_NEEDED" });
+  expect((await preview(file, { encoding: "windows-1251" })).rows).toMatchObject([{ reference: "долг" }]);
 });
 
 test("the rows of one file and the stand-ins of all files are limited", async () => {
-  const { offer, pay } = openDesk(10);
+  const { preview, pay } = openDesk(10);
   const file = (name: string, length: number): string =>
     table(...Array.from({ length }, (_, i) => `${i},${name},${name}.${i},1,EUR`));
-  await expect(offer(file("long", 1_001))).rejects.toMatchObject({ status: 413 });
+  await expect(preview(file("long", 1_001))).rejects.toMatchObject({ status: 413 });
   for (const name of ["a", "b"]) await pay(file(name, 4), name);
   await expect(pay(table("1,a,one-more,1,EUR"), "f")).rejects.toMatchObject({ code: "LIMIT_REACHED" });
   expect(statusesOf(await pay(table("1,a,b.1,1,EUR"), "f"))).toEqual(["paid"]);

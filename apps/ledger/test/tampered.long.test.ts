@@ -74,7 +74,7 @@ function pageVerdict(text: string): { readonly valid: boolean; readonly detail: 
   const dropped = readDropped("x", text);
   if (dropped.kind !== "receipts") return { valid: false, detail: dropped.kind === "unknown" ? dropped.problem : "" };
   const verdicts = dropped.lines.flatMap((line) => judge(line, cluster));
-  const wrong = verdicts.find(({ valid }) => !valid);
+  const wrong = verdicts.find(({ is }) => is === "invalid");
   return wrong === undefined
     ? { valid: true, detail: JSON.stringify(verdicts) }
     : { valid: false, detail: wrong.rows.find(({ name }) => name === "reason")?.value ?? "" };

@@ -8,11 +8,9 @@ import {
   type LinkFile,
   type ReceiptLine,
 } from "./documents.ts";
-import { judge, type Row, type Verdict } from "./verdict.ts";
+import { judge, MARKS, type Row, type Verdict } from "./verdict.ts";
 
-/**
- * The maximum number of valid receipts that are shown in full. The rest are counted. Every invalid receipt is shown.
- */
+/** The maximum number of valid or replayed receipts that are shown in full. Every refused or invalid one is shown. */
 const VALID_SHOWN_MAX = 200;
 
 interface Page {
@@ -42,10 +40,10 @@ function element(tag: string, className: string, content: string | readonly Node
 const rowNodes = (rows: readonly Row[]): readonly Node[] =>
   rows.flatMap(({ name, value, hex }) => [element("dt", "", name), element("dd", hex ? "hex" : "", value)]);
 
-function card({ valid, title, from, rows }: Verdict): HTMLElement {
-  const mark = element("span", "mark", valid ? "valid" : "NOT VALID");
+function card({ is, title, from, rows }: Verdict): HTMLElement {
+  const mark = element("span", "mark", MARKS[is]);
   const heading = element("h2", "", [mark, element("span", "", title), element("span", "from", from)]);
-  return element("article", `card ${valid ? "good" : "bad"}`, [heading, element("dl", "", rowNodes(rows))]);
+  return element("article", `card ${is}`, [heading, element("dl", "", rowNodes(rows))]);
 }
 
 function showCluster(file: ClusterConfig): void {
@@ -79,14 +77,19 @@ function show(): void {
   const { cluster, lines, problems } = page;
   if (cluster !== undefined) showCluster(cluster);
   const verdicts = [...problems, ...(cluster === undefined ? [] : lines.flatMap((line) => judge(line, cluster)))];
-  const bad = verdicts.filter(({ valid }) => !valid);
-  const good = verdicts.filter(({ valid }) => valid);
-  byId("verdicts").replaceChildren(...bad.map(card), ...good.slice(0, VALID_SHOWN_MAX).map(card));
+  const { valid = [], replayed = [], refused = [], invalid = [] } = Object.groupBy(verdicts, ({ is }) => is);
+  const good = [...replayed, ...valid];
+  byId("verdicts").replaceChildren(...[...invalid, ...refused, ...good.slice(0, VALID_SHOWN_MAX)].map(card));
+  const counts = [
+    ...(refused.length === 0 ? [] : [`${refused.length} refused`]),
+    ...(replayed.length === 0 ? [] : [`${replayed.length} replayed`]),
+    `${valid.length} valid`,
+    `${invalid.length} not valid`,
+  ];
   const waiting =
     cluster === undefined && lines.length > 0 ? "The receipts are loaded, but the cluster file is missing." : "";
   const hidden = good.length > VALID_SHOWN_MAX ? ` (the first ${VALID_SHOWN_MAX} are shown)` : "";
-  byId("summary").textContent =
-    verdicts.length === 0 ? waiting : `${good.length} valid, ${bad.length} not valid${hidden}. ${waiting}`;
+  byId("summary").textContent = verdicts.length === 0 ? waiting : `${counts.join(", ")}${hidden}. ${waiting}`;
 }
 
 /** A wrong link throws here. */
@@ -121,7 +124,7 @@ async function takeFiles(files: Iterable<File>): Promise<void> {
       take(readDropped(file.name, await file.text()));
     } catch (error) {
       page.problems.push({
-        valid: false,
+        is: "invalid",
         title: "file",
         from: file.name,
         rows: [{ name: "reason", value: error instanceof Error ? error.message : String(error) }],

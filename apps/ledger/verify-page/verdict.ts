@@ -1,6 +1,7 @@
 /** Verifies a receipt line and builds the verdicts that the page shows. This file does not touch the DOM. */
 import { verifyReceiptBundle } from "@narses/client";
 import { toHex, verifyReceiptBytes, verifyStateReceipt, type ClusterConfig, type VerifiedReceipt } from "narses/client";
+import { replayedFrom } from "../src/receipts/replay.ts";
 import type { ReceiptLine } from "./documents.ts";
 
 export interface Row {
@@ -9,8 +10,11 @@ export interface Row {
   readonly hex?: true;
 }
 
+/** The word that begins each heading. A genuine receipt may prove that nothing happened, and is then not "valid". */
+export const MARKS = { valid: "valid", replayed: "REPLAYED", refused: "REFUSED", invalid: "NOT VALID" } as const;
+
 export interface Verdict {
-  readonly valid: boolean;
+  readonly is: keyof typeof MARKS;
   readonly title: string;
   readonly from: string;
   readonly rows: readonly Row[];
@@ -40,18 +44,18 @@ function titleOf(operation: unknown): string {
     .join(" ");
 }
 
-function outcomeRows({ kind, result }: VerifiedReceipt): readonly Row[] {
-  if (result.status === "ok")
-    return [
-      { name: "outcome", value: kind === "query" ? "answered; a query changes nothing" : "applied" },
-      ...rowsOf("result", result.value).map((row) => ({ ...row, name: `→ ${row.name}` })),
-    ];
-  return [
-    {
-      name: "outcome",
-      value: `${result.status === "rejected" ? "refused" : "not executed"}: ${result.code}: ${result.message}`,
-    },
-  ];
+/** Says what became of the operation, in the heading and in a sentence. */
+function outcomeOf({ kind, operation, result }: VerifiedReceipt): Pick<Verdict, "is" | "title"> & { says: string } {
+  const title = kind === "query" ? `query: ${titleOf(operation)}` : titleOf(operation);
+  if (result.status !== "ok") {
+    const says = `${result.status === "rejected" ? "refused" : "not executed"}: ${result.code}: ${result.message}`;
+    return { is: "refused", title: `not carried out: ${title}`, says };
+  }
+  if (kind === "query") return { is: "valid", title, says: "answered; a query changes nothing" };
+  const earlier = replayedFrom(result.value);
+  if (earlier === undefined) return { is: "valid", title, says: "applied" };
+  const says = `applied in block ${earlier}; this receipt repeats that result, and proves no further payment`;
+  return { is: "replayed", title: `applied before, in block ${earlier}: ${title}`, says };
 }
 
 function endedEpochRows({ endedEpoch }: Pick<VerifiedReceipt, "endedEpoch">): readonly Row[] {
@@ -62,19 +66,21 @@ function endedEpochRows({ endedEpoch }: Pick<VerifiedReceipt, "endedEpoch">): re
   return [{ name: "warning", value }];
 }
 
-function valid(receipt: VerifiedReceipt, from: string): Verdict {
+export function verdictOn(receipt: VerifiedReceipt, from: string): Verdict {
+  const { is, title, says } = outcomeOf(receipt);
+  const resultRows = receipt.result.status === "ok" ? rowsOf("result", receipt.result.value) : [];
   const rows: readonly Row[] = [
     ...endedEpochRows(receipt),
+    { name: "outcome", value: says },
     ...rowsOf("operation", receipt.operation),
-    ...outcomeRows(receipt),
+    ...resultRows.map((row) => ({ ...row, name: `→ ${row.name}` })),
     { name: "signed by", value: toHex(receipt.publicKey), hex: true },
     { name: "block", value: String(receipt.seq) },
     { name: "block hash", value: receipt.block, hex: true },
     { name: "time", value: new Date(receipt.timestampMs).toISOString() },
     { name: "attested by", value: `replicas ${receipt.signers.join(", ")}` },
   ];
-  const title = titleOf(receipt.operation);
-  return { valid: true, title: receipt.kind === "query" ? `query: ${title}` : title, from, rows };
+  return { is, title, from, rows };
 }
 
 function invalid(error: unknown, title: string, from: string): Verdict {
@@ -84,7 +90,7 @@ function invalid(error: unknown, title: string, from: string): Verdict {
     ...(typeof data?.check === "string" ? [{ name: "failed check", value: data.check }] : []),
     ...(typeof code === "string" ? [{ name: "code", value: code }] : []),
   ];
-  return { valid: false, title, from, rows };
+  return { is: "invalid", title, from, rows };
 }
 
 /**
@@ -108,7 +114,7 @@ function judgePayments(
         from,
       );
     }
-    return valid(receipt, `${from}, payment ${id}`);
+    return verdictOn(receipt, `${from}, payment ${id}`);
   });
 }
 
@@ -123,7 +129,7 @@ function judgeState(line: ReceiptLine, cluster: ClusterConfig, from: string): Ve
     { name: "time", value: new Date(timestampMs).toISOString() },
     { name: "attested by", value: `replicas ${signers.join(", ")}` },
   ];
-  return { valid: true, title: `state of ${key}`, from, rows };
+  return { is: "valid", title: `state of ${key}`, from, rows };
 }
 
 export function judge(line: ReceiptLine, cluster: ClusterConfig): readonly Verdict[] {
@@ -131,7 +137,7 @@ export function judge(line: ReceiptLine, cluster: ClusterConfig): readonly Verdi
   try {
     if (line.about === "state") return [judgeState(line, cluster, from)];
     return line.payments === undefined
-      ? [valid(verifyReceiptBytes(line.bytes, cluster), from)]
+      ? [verdictOn(verifyReceiptBytes(line.bytes, cluster), from)]
       : judgePayments(line, line.payments, cluster, from);
   } catch (error) {
     return [invalid(error, "receipt", from)];

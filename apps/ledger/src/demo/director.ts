@@ -3,11 +3,12 @@
  * uses this code.
  */
 import { rmSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { ENGINE_TITLES, isEngineName } from "@narses/core";
 import type { ClusterConfig } from "narses";
-import { LIES, type DemoAction, type DemoReplica, type DemoView, type Lie } from "../gateway/api.ts";
+import { LIES, type ClusterView, type DemoAction, type DemoReplica, type DemoView, type Lie } from "../gateway/api.ts";
 import { HttpError } from "@narses/cli";
+import { isCleared, reportsAgainst } from "./cleared-reports.ts";
 import { BANKS } from "./founding.ts";
 import type { ReplicaProcess } from "./replica-process.ts";
 
@@ -26,7 +27,8 @@ export interface DirectorOptions {
   readonly cluster: ClusterConfig;
   /** Home directory of a replica. */
   readonly homeOf: (replica: number) => string;
-  readonly primary: () => number;
+  /** Returns what the replicas report now. */
+  readonly reported: () => ClusterView;
   readonly onChange: () => void;
   /** Also prints an event on the terminal. */
   readonly happened: (text: string) => void;
@@ -124,7 +126,7 @@ export class Director {
   }
 
   #role(replica: number): string {
-    return replica === this.#options.primary() ? ", the primary," : "";
+    return replica === this.#options.reported().primary ? ", the primary," : "";
   }
 
   #order({ lie, cutOff }: State, process: ReplicaProcess): void {
@@ -172,16 +174,29 @@ export class Director {
         throw new HttpError(409, "TOO_MANY_LIARS", text, "action");
     }
     state.lie = LIES.find((known) => known === lie);
+    // Reports keep arriving for a while after a reset, so they are recorded only now.
+    if (state.pardoned === true) state.cleared = reportsAgainst(state.replica, this.#options.reported());
+    this.#deleteClearedEvidence();
     state.pardoned = false;
     this.#order(state, process);
     this.happened(`replica ${state.replica}${this.#role(state.replica)} ${FAULT_DESCRIPTIONS[lie]}`);
     if (lie === "corrupt-state") await this.#loseDisk(state.replica);
   }
 
+  /** A replica stores only so many proofs, and would have no room for those of the next lie. */
+  #deleteClearedEvidence(): void {
+    for (const { name, heldBy } of this.#options.reported().evidence) {
+      if (!isCleared(name, this.#states)) continue;
+      for (const replica of heldBy)
+        rmSync(join(this.#options.homeOf(replica), "data", "evidence", basename(name)), { force: true });
+    }
+  }
+
   /** Wipes another replica's disk. Corrupted state has an effect only when some replica needs a state transfer. */
   async #loseDisk(byzantine: number): Promise<void> {
+    const { primary } = this.#options.reported();
     const victim = this.#states.find(
-      ({ replica, state }) => replica !== byzantine && replica !== this.#options.primary() && state === "running",
+      ({ replica, state }) => replica !== byzantine && replica !== primary && state === "running",
     );
     const process = victim === undefined ? undefined : this.#options.replicas[victim.replica];
     if (victim === undefined || process === undefined) return;

@@ -7,18 +7,34 @@ export const TOO_LARGE: string = `The demo takes files of up to ${DROPPED_BYTES_
 /** The EUR that a stand-in gets before its first payment. */
 export const STAND_IN_FUNDS = "1000000.00";
 
+/** The encodings that the page offers for a file that is not UTF-8, by their names in the Encoding Standard. */
+export const ENCODINGS: Readonly<Record<string, string>> = {
+  "windows-1252": "Western European",
+  "windows-1250": "Central European",
+  "iso-8859-2": "Central European",
+  "iso-8859-15": "Western European",
+  "windows-1257": "Baltic",
+  "windows-1251": "Cyrillic",
+  "windows-1253": "Greek",
+  "windows-1254": "Turkish",
+  "windows-1255": "Hebrew",
+  "windows-1256": "Arabic",
+  shift_jis: "Japanese",
+  gb18030: "Simplified Chinese",
+  big5: "Traditional Chinese",
+  "euc-kr": "Korean",
+  "utf-16le": "Unicode, little-endian",
+  "utf-16be": "Unicode, big-endian",
+};
+
 export interface DroppedFile {
   readonly name: string;
   /** The bytes of the file, as base64. */
   readonly content: string;
-  /** The same as `--batch-id` and `--repeat` of `narses-ledger import`. */
+  /** The same as `--batch-id`, `--repeat` and `--encoding` of `narses-ledger import`. */
   readonly batchId?: string | undefined;
   readonly repeat?: boolean | undefined;
-  /**
-   * What the demo does with a file that has foreign accounts or currencies. "offer" returns a {@link FileOffer}, and
-   * "pay" pays the offered rows. Without this field, the banks take the file as it is.
-   */
-  readonly standIns?: "offer" | "pay" | undefined;
+  readonly encoding?: string | undefined;
 }
 
 /** A row as the banks pay it. */
@@ -29,11 +45,18 @@ export interface FileRow extends Pick<RowResult, "line" | "id" | "from" | "to" |
 
 export type PaidRow = FileRow & RowResult;
 
-/** The rows that the demo would pay in place of the file's. The ledger has seen nothing of them. */
-export interface FileOffer {
-  readonly offered: readonly FileRow[];
-  /** True if the file does not name its run. */
-  readonly needsRun: boolean;
+export interface PreviewRow extends FileRow, Pick<RowResult, "block" | "code" | "message"> {
+  /** What a payment would make of the row. It is absent if the dry run cannot tell. */
+  readonly expected?: RowResult["status"];
+}
+
+/** The result of a dry run, which has changed nothing in the ledger. */
+export interface FilePreview {
+  readonly rows: readonly PreviewRow[];
+  /** The name under which the rows were looked up. It is present only if the file does not name its run. */
+  readonly batchId?: string;
+  /** Why the ledger would refuse the whole run. */
+  readonly objection?: { readonly code: string; readonly message: string };
 }
 
 export interface FileResults {

@@ -12,6 +12,7 @@ import { startGateway, type Gateway } from "../gateway/server.ts";
 import { readSite } from "../gateway/site.ts";
 import { BATCH_ID_PATTERN } from "../import/plan.ts";
 import { Director } from "./director.ts";
+import { ENCODINGS } from "./file-api.ts";
 import { FileDesk } from "./file-desk.ts";
 import { planDay } from "./payment-day.ts";
 import { sampleFile } from "./sample-file.ts";
@@ -36,7 +37,7 @@ const FILE_REQUEST = z.strictObject({
     .regex(BATCH_ID_PATTERN, { error: "the name of a run must be 1 to 48 characters from A-Z a-z 0-9 . _ -" })
     .optional(),
   repeat: z.boolean().optional(),
-  standIns: z.enum(["offer", "pay"], { error: "standIns must be offer or pay" }).optional(),
+  encoding: z.enum(Object.keys(ENCODINGS), { error: "encoding must be one that the page offers" }).optional(),
 });
 
 async function bodyOf<T>(schema: z.ZodType<T>, json: Promise<unknown>): Promise<T> {
@@ -77,12 +78,14 @@ function addRoutes(app: OpenAPIHono, guard: GatewayGuard, { director, visitors, 
     guard.allow(context, "reader", 1);
     return context.json({ sample });
   });
-  app.post("/api/v1/demo/file", async (context) => {
-    guard.allow(context, "operator", 1);
-    const file = await bodyOf(FILE_REQUEST, context.req.json());
-    await opened();
-    return context.json(await desk.take(file));
-  });
+  for (const step of ["preview", "pay"] as const) {
+    app.post(`/api/v1/demo/file/${step}`, async (context) => {
+      guard.allow(context, "operator", 1);
+      const file = await bodyOf(FILE_REQUEST, context.req.json());
+      await opened();
+      return context.json(await desk[step](file));
+    });
+  }
 }
 
 export interface ServeOptions {
@@ -104,7 +107,7 @@ export async function serveDemo(
     cluster: stage.cluster,
     homeOf: (replica) => stage.homes[replica] ?? "",
     happened,
-    primary: () => gateway.source.view().primary,
+    reported: () => gateway.source.view(),
     onChange: () => gateway.source.feed.notify("demo"),
   });
   const gateway: Gateway = await startGateway(stage.main, {

@@ -23,6 +23,7 @@ export class StandInAccounts {
   readonly #banks: readonly Bank[];
   readonly #limit: number;
   readonly #opened = new Set<string>();
+  readonly #funded = new Set<string>();
 
   constructor(issuer: LedgerClient, banks: readonly Bank[], limit: number = STAND_INS_MAX) {
     this.#issuer = issuer;
@@ -42,6 +43,12 @@ export class StandInAccounts {
     }
   }
 
+  /** Returns whether the order needs a stand-in that has yet to be opened or funded. */
+  isMissingFor(order: Order): boolean {
+    const payers = [...standInsOf([order], ["from"]).keys()];
+    return this.#unopened([order]).length > 0 || payers.some((id) => !this.#funded.has(id));
+  }
+
   /** Repeating the call opens no further account, and issues no further money. */
   async open(orders: readonly Order[], signal: AbortSignal): Promise<void> {
     const unopened = this.#unopened(orders);
@@ -56,6 +63,7 @@ export class StandInAccounts {
     const funding = { type: "issue", asset: "EUR", amount: STAND_IN_FUNDS, reference: "Opening balance" } as const;
     const fund = async (to: string): Promise<void> => {
       await this.#issuer.submit({ ...funding, to, idempotencyKey: `opening:${to}` }, { signal });
+      this.#funded.add(to);
     };
     await pipeline([...standInsOf(orders, ["from"]).keys()], fund, { ...FLOW, signal });
   }

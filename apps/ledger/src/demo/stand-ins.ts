@@ -24,8 +24,8 @@ class EveryCurrency extends Map<string, number> {
   }
 }
 
-export const readInAnyCurrency = (bytes: Uint8Array): PaymentFile =>
-  readPaymentFile(bytes, { asset: "EUR", decimals: new EveryCurrency(), idsPerPayer: true });
+export const readInAnyCurrency = (bytes: Uint8Array, encoding: string | undefined): PaymentFile =>
+  readPaymentFile(bytes, { asset: "EUR", decimals: new EveryCurrency(), idsPerPayer: true, encoding });
 
 /** The numbers of stand-ins have ten digits, so none of them is a customer's. */
 const FIRST_NUMBER = 1_000_000_000;
