@@ -1,7 +1,7 @@
 /** Gives an input to the verifiers of Narses. Files go through `narses verify`, and bytes through the library. */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { addVerifyCommands, failureOf, readReceiptFile, runProgram, toJson } from "@narses/cli";
+import { addVerifyCommands, EXIT, failureOf, readReceiptFile, runProgram, toJson } from "@narses/cli";
 import {
   Epochs,
   verifyRangeReceipt,
@@ -44,7 +44,8 @@ export async function runVerify(...args: readonly string[]): Promise<Verdict> {
       commands: [(program, runner) => addVerifyCommands(program.command("verify"), runner, product)],
     },
   );
-  if (exit === 0) return { valid: true, proves: JSON.parse(out) };
+  // The genuine receipt of a refusal is printed too, but fails the command.
+  if (exit === EXIT.ok || exit === EXIT.refused) return { valid: true, proves: JSON.parse(out) };
   const { code, message } = (JSON.parse(err) as { readonly error: { code: string; message: string } }).error;
   return { valid: false, code, message };
 }

@@ -77,8 +77,8 @@ test("verify receipt tells queries and refusals from applied operations", async 
   writeFileSync(site.path("all"), read("applied") + read("query") + read("refused"));
   await site.expectOutput(
     "verify receipt @all --dir @old",
-    0,
-    /2 operations .*\nNOT APPLIED: 1 operation.*\n.*1 query/,
+    4,
+    /REFUSED: 1 operation not applied, among 2 operations .*\n.*1 query/,
   );
 });
 
