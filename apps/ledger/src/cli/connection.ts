@@ -7,7 +7,7 @@ import {
   type Connection as ClusterConnection,
   type Opening,
 } from "@narses/cli";
-import { rulesOld } from "@narses/core";
+import { NarsesError, rulesOld } from "@narses/core";
 import { LedgerClient } from "../client/ledger-client.ts";
 import type { Rules } from "../state-machine/rules.ts";
 
@@ -15,11 +15,22 @@ export interface Connection extends ClusterConnection {
   readonly ledger: LedgerClient;
 }
 
+/** The client's own advice speaks of any application's parties, and a ledger admits its members. */
+function explainDenial(error: unknown): unknown {
+  if (!(error instanceof NarsesError) || error.code !== "ACCESS_DENIED" || error.data["by"] !== "application")
+    return error;
+  const key = String(error.data["publicKey"]);
+  const advice = `Use the key of a member, or let the admins run: narses-ledger member set ${key} --role member`;
+  return new NarsesError(error.code, `this key belongs to no party or member of the ledger. ${advice}`, error.data);
+}
+
 /**
  * Connects, giving up after `--timeout` seconds. The caller must close the connection, or the process will not exit.
  */
 export async function openConnection(flags: ClientFlags, opening: Opening = {}): Promise<Connection> {
-  const connection = await open(flags, opening);
+  const connection = await open(flags, opening).catch((error: unknown) => {
+    throw explainDenial(error);
+  });
   return { ...connection, ledger: new LedgerClient(connection.client) };
 }
 
@@ -58,7 +69,7 @@ export async function withConnection<T>(
   try {
     return await use(connection);
   } catch (error) {
-    throw explainRules(error);
+    throw explainDenial(explainRules(error));
   } finally {
     await connection.close();
   }

@@ -142,6 +142,7 @@ const account = z.object({
   closed: z.literal(true).optional(),
   formerOwners: z.array(hash).readonly().optional(),
   party: z.string().optional(),
+  lastBlock: count.optional(),
 });
 const successor = z.object({ issuer: hash, at: count });
 const asset = z.object({

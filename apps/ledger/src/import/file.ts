@@ -90,7 +90,10 @@ export async function prepareFile(
 ): Promise<PreparedFile> {
   const { name, batchId, openingBalance, overdrafts = false, signal } = options;
   const reader = await openReader(connection, signal);
-  const { assets, accounts, strict: strictSince } = await reader.ask({ type: "summary" });
+  const summary = await reader.ask({ type: "summary" });
+  const { assets, accounts } = summary;
+  // An upgrade takes effect with the next block, which an ordered question makes.
+  const strictSince = summary.strict ?? (await connection.ledger.ask({ type: "summary" }, { signal })).result.strict;
   if (strictSince === undefined || !behavioursOf(reader).groupsOrders) throw rulesOld("an import");
   const decimals = new Map(assets.map((asset) => [asset.code, asset.decimals]));
   const reading = { ...options, decimals };

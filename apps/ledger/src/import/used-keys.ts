@@ -57,7 +57,11 @@ export async function usedKeys(
     note(place, { used: used === undefined ? null : { ...used, payload: toHex(used.payload) } });
   };
   if (behavioursOf(reader).answersLookups)
-    await reader.lookUp(places, ({ key, keeper }) => ({ type: "used-key", keeper, idempotencyKey: key }), note);
+    await reader.lookUp(
+      places,
+      ({ key, keeper }) => ({ type: "used-key" as const, keeper, idempotencyKey: key }),
+      note,
+    );
   else await pipeline(places, prove, { ...READS, signal });
   return uses;
 }

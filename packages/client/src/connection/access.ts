@@ -115,14 +115,18 @@ export class Access {
   }
 }
 
+function deniedBy({ reads, clients, clientKeys }: ClusterConfig, publicKey: string): "application" | "list" {
+  const isUnlisted = clients === "listed" && !clientKeys.includes(publicKey);
+  return reads === "application" && !isUnlisted ? "application" : "list";
+}
+
 /** Explains why a key may not read, and what to do about it. */
 export function explainDenial(cluster: ClusterConfig, publicKey: string): string {
-  const { name, reads, clients, clientKeys, parameters } = cluster;
+  const { name, parameters } = cluster;
   if (parameters.admitsByParty === true)
     return `key ${publicKey} belongs to no party of cluster "${name}". A user logs in again, and a program needs a key that its party has enrolled; see operate/parties.md in the manual`;
   const refusal = `key ${publicKey} may not read cluster "${name}"`;
-  const isUnlisted = clients === "listed" && !clientKeys.includes(publicKey);
-  if (reads === "application" && !isUnlisted) {
+  if (deniedBy(cluster, publicKey) === "application") {
     return `${refusal}: the application does not admit it. Use the key of a member, or have this key added as a member. If it admits nobody, see operate/access.md in the manual`;
   }
   return `${refusal}: it is not listed. Use a listed key, or have this one admitted with "cluster plan --admit KEY"`;
@@ -130,5 +134,6 @@ export function explainDenial(cluster: ClusterConfig, publicKey: string): string
 
 /** Builds the ACCESS_DENIED error for a key that may not read the cluster. */
 export function accessDenied(cluster: ClusterConfig, publicKey: string): NarsesError {
-  return new NarsesError("ACCESS_DENIED", explainDenial(cluster, publicKey), { publicKey });
+  const by = deniedBy(cluster, publicKey);
+  return new NarsesError("ACCESS_DENIED", explainDenial(cluster, publicKey), { publicKey, by });
 }
