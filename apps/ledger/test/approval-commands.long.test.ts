@@ -34,7 +34,7 @@ async function complete(command: string): Promise<void> {
 
 const decide = async (line: string, ...more: readonly string[]) => complete(await propose(line, ...more));
 
-beforeAll(() => found("--asset EUR:2"));
+beforeAll(() => found());
 afterAll(stop);
 
 test("assets and members", async () => {
@@ -93,8 +93,7 @@ test("the owner of an account", async () => {
   expect(await as("c", "account show c:shop")).toMatchObject({ owner: publicKey });
 });
 
-test("strictness, the admins and the number of approvals", async () => {
-  await decide("upgrade --strict");
+test("the admins and the number of approvals", async () => {
   const admins = PARTIES.slice(0, 3);
   await decide("admins set", ...admins.flatMap((bank) => ["--admin", site.path(`${bank}/member.json`)]));
   await decide("approvals set 3");

@@ -85,7 +85,7 @@ afterAll(async () => {
  */
 async function expectOtherRulesToShow(): Promise<void> {
   const cluster = await loadCluster(join(bank, "cluster.json"));
-  const client = await connect({ cluster });
+  const client = await connect({ cluster, key: join(bank, "admin.key") });
   const codec = codecOf(cluster);
   const fetched = await Promise.all([0, 1, 2].map((seq) => fetchBlock(client, 3, seq, codec))).finally(() =>
     client.close(),
@@ -201,9 +201,10 @@ describe("accounts and transfers", () => {
   it("a transfer requires the client key of a member", async () => {
     const foreign = path("foreign.key");
     expect((await run("key", "create", foreign)).exit).toBe(0);
-    expect((await ledger("transfer", "alice", "bob", "1", "EUR", "--key", foreign)).error()["code"]).toBe(
-      "NOT_A_MEMBER",
-    );
+    expect((await ledger("transfer", "alice", "bob", "1", "EUR", "--key", foreign)).error()).toMatchObject({
+      code: "ACCESS_DENIED",
+      message: expect.stringMatching(/narses-ledger member set \w{64} --role member/) as string,
+    });
     const wrong = await ledger("transfer", "alice", "bob", "1", "EUR", "--key", join(bank, "replica-0", "replica.key"));
     expect([wrong.exit, wrong.error()["code"]]).toEqual([3, "KEY_INVALID"]);
   });
@@ -216,7 +217,7 @@ describe("import", () => {
       file,
       "order_id,account_from,bank_to,account_to,amount,purpose\n1,1,YZ,2,5.00,HH\n2,1,YZ,2,5.005,HH\n",
     );
-    const ran = await ledger("import", file);
+    const ran = await ledger("import", file, "--asset", "CZK");
     expect([ran.exit, ran.error()["code"]]).toEqual([7, "FILE_INVALID"]);
     expect(ran.error()["message"]).toContain(`${file}:3: column 5 (amount): "5.005" has 3 decimals, the asset has 2`);
     expect((await ledger("account", "show", "HOME:1")).error()["code"]).toBe("ACCOUNT_UNKNOWN");
@@ -225,7 +226,7 @@ describe("import", () => {
   it("applies every payment once, however often the file comes, with receipts for all", async () => {
     const file = path("day.csv");
     writeFileSync(file, generatePaymentDay({ seed: 9, payments: 300 }));
-    const options = ["--opening-balance", "60000.00"];
+    const options = ["--opening-balance", "60000.00", "--batch-id", "day"];
     const first = await ledger("import", file, ...options, "--receipts", path("day.receipts"));
     expect(first.json()).toMatchObject({
       payments: 300,

@@ -1,6 +1,6 @@
 /**
- * A ledger of four banks with separate folders, grants, shared control and pruning. With `RECOMMENDED`, it is that of
- * the manual, and otherwise it lists its clients. A test file has one of them. In a command, a word that begins with @ is a file of the test.
+ * A ledger of four banks with separate folders, grants, shared control and pruning. With `RECOMMENDED`, it admits its
+ * members, and otherwise it lists its clients. In a command, a word that begins with @ is a file of the test.
  */
 import { execFileSync } from "node:child_process";
 import { copyFileSync, readFileSync } from "node:fs";
@@ -36,7 +36,7 @@ export async function run(line: string, expectedExit = 0) {
 export const flagsOf = (bank: string) => `--dir @${bank} --key @${keyFiles[bank]} --timeout 120`;
 export const as = (bank: string, line: string, exit = 0) => run(`${line} ${flagsOf(bank)}`, exit);
 
-export const RECOMMENDED = "--strict --rules 6 --clients application";
+export const RECOMMENDED = "--clients application";
 let hasManagers = false;
 
 /** Makes the four homes, and starts no replica. */
@@ -49,7 +49,7 @@ export async function makeHomes(...flags: readonly string[]): Promise<void> {
     (bank) => `--member @${bank}/member.json --grant ${bank}=${bank}: --grant ${bank}=DE??${bankCodeOf(bank)}`,
   );
   const smallLog = "--set checkpointInterval=2 --set logWindow=16 --set pipelineDepth=2";
-  await run(["init @founding --clients listed", ...parties, smallLog, ...flags].join(" "));
+  await run(["init @founding --clients listed --asset EUR:2:a", ...parties, smallLog, ...flags].join(" "));
   // The recommended replicas prune only what the archive has.
   const keepBlocks = {
     blocks: 150,

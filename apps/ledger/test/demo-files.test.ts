@@ -8,7 +8,7 @@ import { StandInAccounts } from "../src/demo/stand-in-accounts.ts";
 import { createLedger } from "../src/state-machine/machine.ts";
 import { RULES } from "../src/state-machine/rules.ts";
 import { applied, hasher, LedgerOnABench, publicKeyOf } from "./bench-ledger.ts";
-import { fakeLedgerClient } from "./fake-client.ts";
+import { fakeConnection, fakeLedgerClient } from "./fake-client.ts";
 import { iban, pain001 } from "./pain001-file.ts";
 
 const CUSTOMER = ibanOf("DAMS", 1);
@@ -31,8 +31,7 @@ function openDesk(standInsMax?: number) {
   bench.time = Date.now(); // The files were not created long after their payment.
   applied(bench.apply("DAMS", { type: "account.create", id: CUSTOMER }));
   const banks = BANKS.map((bank) => ({
-    ledger: fakeLedgerClient(bench, bank.code),
-    publicKey: publicKeyOf(bank.code),
+    ...fakeConnection(bench, bank.code),
     party: partyOf(bank),
   })) as unknown as readonly Bank[];
   const standIns = new StandInAccounts(fakeLedgerClient(bench, "DAMS"), banks, standInsMax);

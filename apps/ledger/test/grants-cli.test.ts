@@ -43,17 +43,25 @@ test("the plan shows the accounts that conflict, and a wrong option or file is e
 
 test("an import opens only its party's accounts, and refuses the rows of another's unopened account", async () => {
   const file = payments("day.csv", "P1,D:main,B:4711,1.00,EUR", "P2,D:main,B:main,2.00,EUR", "P3,D:main,D:7,3.00,EUR");
-  expect(await as("delta", `import ${file}`)).toMatchObject({ exit: 4, applied: 2 });
+  expect(await as("delta", `import ${file} --batch-id day --new-accounts`)).toMatchObject({ exit: 4, applied: 2 });
   expect(await bank.balance("B:4711")).toBeUndefined();
   await as("birch", "account create B:4711");
-  expect(await as("delta", `import ${file}`)).toMatchObject({ exit: 0, applied: 1, replayed: 2 });
+  expect(await as("delta", `import ${file} --batch-id day --new-accounts`)).toMatchObject({
+    exit: 0,
+    applied: 1,
+    replayed: 2,
+  });
 });
 
 test("a new key does not pay the file again, and notices a changed amount", async () => {
   expect(await as("delta", `account owner D:main ${keys["second"]}`)).toMatchObject({ exit: 0 });
-  expect(await as("second", `import ${bank.path("day.csv")}`)).toMatchObject({ exit: 0, applied: 0, replayed: 3 });
+  expect(await as("second", `import ${bank.path("day.csv")} --batch-id day`)).toMatchObject({
+    exit: 0,
+    applied: 0,
+    replayed: 3,
+  });
   const edited = payments("edited.csv", "P1,D:main,B:4711,1.50,EUR", "P2,D:main,B:main,2.00,EUR");
-  expect(await as("second", `import ${edited}`)).toMatchObject({ exit: 4, applied: 0 });
+  expect(await as("second", `import ${edited} --batch-id day`)).toMatchObject({ exit: 4, applied: 0 });
   expect(await bank.balance("D:main")).toBe("94.00");
 });
 
@@ -82,8 +90,11 @@ test("the command and the gateway list the same lines, and the gateway names a f
   const { lines, block } = (await bank.ledger("statement", "B:4711")) as unknown as { lines: Line[]; block: number };
   expect(lines.map(({ change }) => change)).toEqual(["+1.00", "+2.00", "-2.00", "-1.00"]);
   const url = `${await bank.serve()}/api/v1/accounts/B:4711/statement?limit=9&atLeast=${block}&from=2020-01-01`;
-  const movements = lines.toReversed().map(({ change: _, balance: __, ...movement }) => movement);
-  await eventually(async () => expect(await (await fetch(url)).json()).toMatchObject({ ignored: ["from"], movements }));
+  const movements = lines.toReversed().map(({ change: _c, balance: _b, run: _r, id: _i, ...movement }) => movement);
+  const headers = bank.ownToken();
+  await eventually(async () =>
+    expect(await (await fetch(url, { headers })).json()).toMatchObject({ ignored: ["from"], movements }),
+  );
 });
 
 test.each(["--from 2026-02-30", "--to 1.3.2026", "--from 2026-03-02 --to 2026-03-01"])(
@@ -101,9 +112,11 @@ test("an import warns of the rows that its quota or their accounts rule out, and
     "quota.csv",
     ...["D:main,D:4711", "D:main,D:third", "D:main,b:taken", "B:main,D:main"].map((row, i) => `Q${i},${row},1.00,EUR`),
   );
+  const flags = "--batch-id quota --new-accounts";
   const { err } = await bank.run(
     "import",
     file,
+    ...flags.split(" "),
     "--dry-run",
     "--dir",
     bank.path("bank"),
@@ -112,7 +125,10 @@ test("an import warns of the rows that its quota or their accounts rule out, and
   );
   expect(err).toMatch(/:3: .*quota.*\n.*:4: .*closed.*\n.*:5: .*another key/);
   expect(err).not.toContain("typo");
-  const [dry, real] = [await as("second", `import ${file} --dry-run`), await as("second", `import ${file}`)];
+  const [dry, real] = [
+    await as("second", `import ${file} ${flags} --dry-run`),
+    await as("second", `import ${file} ${flags}`),
+  ];
   expect([dry, real]).toMatchObject([
     { exit: 4, applied: 0, refused: 3 },
     { exit: 4, applied: 1, refused: 3 },

@@ -6,11 +6,7 @@ import { keepReceipt, openReceiptFile } from "@narses/cli";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { existsSync, readFileSync, writeFileSync, writeSync } from "node:fs";
 import { openConnection } from "../src/cli/connection.ts";
-import { readPaymentFile } from "../src/files/payment-file.ts";
-import { paidByFormerRelease } from "../src/import/recognition/former-batch.ts";
-import { batchIdOf } from "../src/import/plan.ts";
 import { RunningBank } from "./running-bank.ts";
-import { eventually } from "../../../test/support/wait.ts";
 
 const HEADER = "payment_id,time,debtor_bank,debtor_account,creditor_bank,creditor_account,amount,currency,reference";
 const fileOf = (...lines: readonly string[]): string => `${[HEADER, ...lines].join("\n")}\n`;
@@ -21,13 +17,17 @@ const savedAgain = (text: string): string =>
 const bank = await RunningBank.start();
 afterAll(() => bank.stop());
 
+/** Each test has its own payers, so they can share a run. Later flags replace these. */
+const FLAGS = ["--batch-id", "january", "--opening-balance", "10000.00"];
+const pay = (file: string, ...flags: readonly string[]) => bank.ledger("import", file, ...FLAGS, ...flags);
+
 describe("wages that were paid", () => {
   const wage = (n: number, amount: string, payee = `100${n}`): string =>
     `W${n},09:00,HOUSE,MAIN,NORD,${payee},${amount},EUR,Wage January`;
   const wages = fileOf(wage(1, "1500.00"), wage(2, "1750.50"), wage(3, "1320.00"));
 
   beforeAll(async () => {
-    expect(await bank.ledger("import", bank.file("wages.csv", wages))).toMatchObject({
+    expect(await pay(bank.file("wages.csv", wages))).toMatchObject({
       exit: 0,
       applied: 3,
       refused: 0,
@@ -35,8 +35,7 @@ describe("wages that were paid", () => {
   });
 
   it("are not paid again after a spreadsheet has re-saved the file", async () => {
-    const again = await bank.ledger(
-      "import",
+    const again = await pay(
       bank.file("wages-resaved.csv", savedAgain(wages)),
       "--receipts",
       bank.path("again.receipts"),
@@ -60,24 +59,22 @@ describe("wages that were paid", () => {
         line: 2,
         id: "W3",
         code: "IDEMPOTENCY_CONFLICT",
-        message: expect.stringMatching(
-          /paid before with another amount: 1320\.00 EUR from HOUSE:MAIN to NORD:1003/,
-        ) as string,
+        message: expect.stringMatching(/as 1320\.00 EUR to NORD:1003, .* but now it is 1330\.00 EUR/) as string,
       },
       {
         line: 3,
         id: "W2",
         code: "IDEMPOTENCY_CONFLICT",
-        message: expect.stringContaining("with another payee: 1750.50 EUR") as string,
+        message: expect.stringContaining("but now it is 1750.50 EUR to NORD:2002") as string,
       },
     ];
-    expect(await bank.ledger("import", file, "--dry-run")).toMatchObject({
+    expect(await pay(file, "--dry-run")).toMatchObject({
       exit: 4,
       applied: 0,
       paidBefore: 1,
       refusals,
     });
-    expect(await bank.ledger("import", file)).toMatchObject({
+    expect(await pay(file)).toMatchObject({
       exit: 4,
       payments: 4,
       applied: 1,
@@ -89,10 +86,11 @@ describe("wages that were paid", () => {
     expect(await bank.balance("NORD:2002")).toBeUndefined();
   });
 
-  it("are paid again under a batch id, but only once per batch id", async () => {
-    const first = await bank.ledger("import", bank.path("wages.csv"), "--batch-id", "bonus");
+  it("are paid again under another run only with --repeat, and only once", async () => {
+    expect(await pay(bank.path("wages.csv"), "--batch-id", "bonus")).toMatchObject({ exit: 4, code: "RUN_REPEATED" });
+    const first = await pay(bank.path("wages.csv"), "--batch-id", "bonus", "--repeat");
     expect(first).toMatchObject({ exit: 0, applied: 3, batchId: "bonus" });
-    expect(await bank.ledger("import", bank.path("wages-resaved.csv"), "--batch-id", "bonus")).toMatchObject({
+    expect(await pay(bank.path("wages-resaved.csv"), "--batch-id", "bonus")).toMatchObject({
       exit: 0,
       applied: 0,
       replayed: 3,
@@ -107,14 +105,14 @@ it("a corrected file pays only the line that lacked funds before", async () => {
       ...["600.00", "700.00", third].map((amount, i) => `R${i + 1},09:00,TENANT,T${i + 1},LAND,L1,${amount},EUR,Rent`),
     );
   const opening = ["--opening-balance", "1000.00"];
-  const first = await bank.ledger("import", bank.file("rent.csv", rent("1800.00")), ...opening);
+  const first = await pay(bank.file("rent.csv", rent("1800.00")), ...opening);
   expect(first).toMatchObject({
     exit: 4,
     applied: 2,
     refused: 1,
     refusals: [{ line: 4, id: "R3", code: "OVERDRAFT" }],
   });
-  expect(await bank.ledger("import", bank.file("rent-mended.csv", rent("800.00")), ...opening)).toMatchObject({
+  expect(await pay(bank.file("rent-mended.csv", rent("800.00")), ...opening)).toMatchObject({
     exit: 0,
     applied: 1,
     replayed: 2,
@@ -128,48 +126,6 @@ it("a corrected file pays only the line that lacked funds before", async () => {
   ]);
 });
 
-it("a file that release 0.1 imported, re-saved with one more line, pays only that line", async () => {
-  const line = (n: number): string => `F${n},10:00,FORMER,A,SUED,B,${n}.00,EUR,Fee ${n}`;
-  const old = fileOf(line(1), line(2), line(3));
-  // Release 0.1 named the batch after the bytes of the file.
-  expect(
-    await bank.ledger("import", bank.file("fees.csv", old), "--batch-id", batchIdOf(Buffer.from(old))),
-  ).toMatchObject({ exit: 0, applied: 3 });
-  expect(await bank.ledger("import", bank.path("fees.csv"))).toMatchObject({ exit: 0, applied: 0, replayed: 3 });
-  expect(await bank.ledger("import", bank.file("fees-resaved.csv", savedAgain(`${old}${line(4)}\n`)))).toMatchObject({
-    exit: 0,
-    applied: 1,
-    replayed: 3,
-  });
-  expect(await bank.balance("SUED:B")).toBe("10.00");
-});
-
-it("an old import by release 0.1 is found through the keys in the state, even with other line endings", async () => {
-  const old = Buffer.from(fileOf("G1,10:00,FORMER,G,SUED,G,1.00,EUR,Fee", "G2,10:00,FORMER,G,SUED,G,2.00,EUR,Fee"));
-  const { lastBlock } = await bank.ledger("import", bank.file("long-ago.csv", old), "--batch-id", batchIdOf(old));
-  const { payments } = readPaymentFile(old, { asset: "EUR", decimals: new Map([["EUR", 2]]) });
-  const connection = await openConnection({ dir: bank.path("bank"), timeout: 60 });
-  try {
-    const { checkpointInterval } = connection.cluster.parameters;
-    const checkpoint = Math.ceil(Number(lastBlock) / checkpointInterval) * checkpointInterval;
-    while ((await connection.ledger.ask({ type: "assets" })).seq <= checkpoint);
-    const look = (bytes: Uint8Array): ReturnType<typeof paidByFormerRelease> =>
-      paidByFormerRelease(bytes, payments, {
-        client: connection.client,
-        atLeastSeq: checkpoint,
-        signal: AbortSignal.timeout(60_000),
-      });
-    // The checkpoint becomes stable a moment after its block.
-    const found = await eventually(() => look(old));
-    expect([...found.keys()].map(({ id }) => id).sort()).toEqual(["G1", "G2"]);
-    expect(Math.max(...[...found.values()].map(({ seq }) => seq))).toBe(lastBlock);
-    expect((await look(Buffer.from(`\uFEFF${old.toString().replaceAll("\n", "\r\n")}`))).size).toBe(2);
-    expect((await look(Buffer.from("another file"))).size).toBe(0);
-  } finally {
-    await connection.close();
-  }
-});
-
 it("an interrupted import that reuses last month's ids is finished by the same command, and refused under another batch id", async () => {
   const wages = (month: string, each: number): string =>
     fileOf(
@@ -178,12 +134,18 @@ it("an interrupted import that reuses last month's ids is finished by the same c
         (_, i) => `P${i + 1},09:00,MONTHS,A,MONTHS,B${i % 3},${each}.00,EUR,Wage ${month}`,
       ),
     );
-  expect(await bank.ledger("import", bank.file("months-1.csv", wages("January", 1)))).toMatchObject({
+  expect(await pay(bank.file("months-1.csv", wages("January", 1)))).toMatchObject({
     exit: 0,
     applied: 3_000,
   });
   const file = bank.file("months-2.csv", wages("February", 2));
-  const { exit, err } = await bank.interrupted(/payments .* [1-9][\d,]* of 3,000/, "import", file);
+  const { exit, err } = await bank.interrupted(
+    /payments .* [1-9][\d,]* of 3,000/,
+    "import",
+    file,
+    "--batch-id",
+    "february",
+  );
   expect([exit, err]).toEqual([
     130,
     expect.stringContaining("run the same command again to apply the rest without paying anything twice"),
@@ -191,13 +153,8 @@ it("an interrupted import that reuses last month's ids is finished by the same c
   const first = (7_000 - Number(await bank.balance("MONTHS:A"))) / 2;
   expect(first).toBeGreaterThan(0);
   expect(first).toBeLessThan(3_000);
-  const renamed = await bank.ledger("import", file, "--batch-id", "february");
-  expect(renamed).toMatchObject({
-    exit: 4,
-    code: "IMPORT_UNFINISHED",
-    message: expect.stringContaining("To pay only the rest, leave out --batch-id") as string,
-  });
-  expect(await bank.ledger("import", file)).toMatchObject({
+  expect(await pay(file, "--batch-id", "renamed")).toMatchObject({ exit: 4, code: "RUN_REPEATED" });
+  expect(await pay(file, "--batch-id", "february")).toMatchObject({
     exit: 0,
     applied: 3_000 - first,
     replayed: first,
@@ -206,29 +163,30 @@ it("an interrupted import that reuses last month's ids is finished by the same c
   expect(await bank.balance("MONTHS:A")).toBe("1000.00");
 });
 
-it("wages whose references were all corrected on the same day are paid again only under a batch id", async () => {
+it("wages whose references were all corrected are paid again only with --repeat in another run", async () => {
   const wages = (text: string): string =>
     fileOf(...Array.from({ length: 12 }, (_, i) => `T${i},09:00,TEXTS,A,TEXTS,B${i},1.00,EUR,${text} ${i}`));
   const corrected = bank.file("texts-2.csv", wages("Wages January"));
-  expect(await bank.ledger("import", bank.file("texts-1.csv", wages("Wage January")))).toMatchObject({
+  expect(await pay(bank.file("texts-1.csv", wages("Wage January")))).toMatchObject({
     exit: 0,
     applied: 12,
   });
-  expect(await bank.ledger("import", corrected)).toMatchObject({ exit: 4, applied: 0, refused: 12 });
+  expect(await pay(corrected)).toMatchObject({ exit: 4, applied: 0, refused: 12 });
   expect(await bank.balance("TEXTS:A")).toBe("9988.00");
-  expect(await bank.ledger("import", corrected, "--batch-id", "bonus")).toMatchObject({ exit: 0, applied: 12 });
+  expect(await pay(corrected, "--batch-id", "bonus")).toMatchObject({ exit: 4, code: "RUN_REPEATED" });
+  expect(await pay(corrected, "--batch-id", "bonus", "--repeat")).toMatchObject({ exit: 0, applied: 12 });
 });
 
 it("two concurrent imports of differently saved copies pay each payment once", async () => {
   const text = fileOf(...Array.from({ length: 40 }, (_, i) => `D${i},11:00,DUO,A,DUO,B${i % 3},1.00,EUR,Share`));
   const files = [bank.file("mine.csv", text), bank.file("yours.csv", savedAgain(text))];
-  const ran = await Promise.all(files.map((file) => bank.ledger("import", file)));
+  const ran = await Promise.all(files.map((file) => pay(file)));
   expect(ran.map(({ exit }) => exit)).toEqual([0, 0]);
   expect(ran.reduce((sum, { applied }) => sum + Number(applied), 0)).toBe(40);
   expect(await bank.balance("DUO:A")).toBe("9960.00");
 });
 
-it("overlapping bank statements pay their common lines once, using the mapping proposed for the first", async () => {
+it("overlapping bank statements in two runs pay their common lines once, using the mapping proposed for the first", async () => {
   const day = (n: number, amount: string): string => `${n}.1.2026;Kaffee;SHOP:1;${amount};;EUR`;
   const statement = (...lines: readonly string[]): string =>
     ["Buchungstag;Verwendungszweck;IBAN;Soll;Haben;Währung", ...lines, ""].join("\r\n");
@@ -246,7 +204,7 @@ it("overlapping bank statements pay their common lines once, using the mapping p
     payments: 3,
   });
   const map = ["--map", `${first}.map.json`];
-  expect(await bank.ledger("import", first, ...map)).toMatchObject({
+  expect(await pay(first, ...map)).toMatchObject({
     exit: 2,
     code: "MAPPING_INVALID",
     message: expect.stringContaining('"account" is still to be filled in') as string,
@@ -255,27 +213,14 @@ it("overlapping bank statements pay their common lines once, using the mapping p
     `${first}.map.json`,
     JSON.stringify({ ...(guess["mapping"] as object), account: { value: "OWN:1" }, other: "IBAN" }),
   );
-  expect(await bank.ledger("import", first, ...map)).toMatchObject({ exit: 0, applied: 3 });
-  expect(await bank.ledger("import", second, ...map)).toMatchObject({ exit: 0, applied: 2, replayed: 2 });
+  expect(await pay(first, ...map)).toMatchObject({ exit: 0, applied: 3 });
+  expect(await pay(second, ...map, "--batch-id", "second")).toMatchObject({ exit: 0, applied: 2, replayed: 2 });
   expect(await bank.balance("SHOP:1")).toBe("9.00");
   const turned = bank.file(
     "january-3.csv",
     statement(day(16, "2,50"), day(15, "2,50"), day(15, "2,50").replace("Kaffee", "Kaffee, SHOP")),
   );
-  const refusals = [
-    {
-      line: 4,
-      code: "IDEMPOTENCY_CONFLICT",
-      message: expect.stringContaining("with another reference: 2.50 EUR") as string,
-    },
-  ];
-  expect(await bank.ledger("import", turned, ...map)).toMatchObject({
-    exit: 4,
-    applied: 0,
-    replayed: 2,
-    refused: 1,
-    refusals,
-  });
+  expect(await pay(turned, ...map)).toMatchObject({ exit: 4, code: "RUN_CHANGED" });
   expect(await bank.ledger("import", first, "--guess")).toMatchObject({ exit: 3, code: "EEXIST" });
 });
 
@@ -295,12 +240,12 @@ it("--overdrafts grants the limits that the file needs, given the current balanc
         return [holdings[0]?.balance, Number(holdings[0]?.overdraft)];
       }),
     );
-  expect(await bank.ledger("import", year(2025, "20.00"), "--overdrafts")).toMatchObject({ exit: 0, applied: 2 });
+  expect(await pay(year(2025, "20.00"), "--overdrafts")).toMatchObject({ exit: 0, applied: 2 });
   expect(await limits()).toEqual([
     ["996.00", 0],
     ["-20.00", 20],
   ]);
-  expect(await bank.ledger("import", year(2026, "21.00"), "--overdrafts")).toMatchObject({ exit: 0, applied: 2 });
+  expect(await pay(year(2026, "21.00"), "--overdrafts", "--batch-id", "2026")).toMatchObject({ exit: 0, applied: 2 });
   expect(await limits()).toEqual([
     ["992.00", 0],
     ["-41.00", 41],
@@ -313,7 +258,7 @@ describe("an account that does not exist", () => {
   it("is refused as a likely typo if it resembles an existing one, unless the user insists", async () => {
     const file = bank.file("payer-misspelled.csv", rentOf("T1X", "X1"));
     for (const more of [[], ["--dry-run"]]) {
-      const refused = await bank.ledger("import", file, ...more);
+      const refused = await pay(file, ...more);
       expect(refused).toMatchObject({
         exit: 7,
         code: "FILE_INVALID",
@@ -323,7 +268,7 @@ describe("an account that does not exist", () => {
       });
     }
     expect(await bank.balance("TENANT:T1X")).toBeUndefined();
-    expect(await bank.ledger("import", file, "--new-accounts", "any", "--dry-run")).toMatchObject({ exit: 0 });
+    expect(await pay(file, "--new-accounts", "any", "--dry-run")).toMatchObject({ exit: 0 });
   });
 
   const paidBy = (payers: readonly string[]): string => {
@@ -336,21 +281,18 @@ describe("an account that does not exist", () => {
     ["VILLA.", "VILLA"],
     ["west:2", "WEST:1"],
     ["kiosk..", "somebody"],
-  ])("%s is opened with a warning beside %s, because release 0.3 opened it", async (rare, usual) => {
-    const { err } = await bank.run("import", paidBy([usual, usual, usual, rare]), "--dir", bank.path("bank"));
+  ])("%s is opened with a warning beside %s", async (rare, usual) => {
+    const { err } = await bank.run("import", paidBy([usual, usual, usual, rare]), ...FLAGS, "--dir", bank.path("bank"));
     expect(err).toMatch(/warning: .*payers\.csv:5: /);
     expect(await bank.balance(rare)).toBe("9998.97");
   });
 
   it("is refused if the file also names it in another letter case", async () => {
-    expect(await bank.ledger("import", paidBy(["petra", "Petra"]))).toMatchObject({ exit: 7, code: "FILE_INVALID" });
+    expect(await pay(paidBy(["petra", "Petra"]))).toMatchObject({ exit: 7, code: "FILE_INVALID" });
   });
 
   it("is refused if its number looks reformatted by a spreadsheet", async () => {
-    const refused = await bank.ledger(
-      "import",
-      bank.file("numbers.csv", fileOf("X9,09:00,NEW,1.0,NEW,87.144.583,1.00,EUR,Fee")),
-    );
+    const refused = await pay(bank.file("numbers.csv", fileOf("X9,09:00,NEW,1.0,NEW,87.144.583,1.00,EUR,Fee")));
     const reasons = ["NEW:1.0, which pays", "NEW:87.144.583, which is paid"].map(
       (who) => `there is no account ${who}, and its number looks changed by a spreadsheet`,
     );
@@ -361,13 +303,13 @@ describe("an account that does not exist", () => {
   it("is listed before it is opened, with the money issued to it", async () => {
     const file = bank.file("new-tenant.csv", rentOf("T9", "X2"));
     const opens = { opens: [{ id: "TENANT:T9", asset: "EUR", opening: "10000.00" }], issues: { EUR: "10000.00" } };
-    expect(await bank.ledger("import", file, "--dry-run")).toMatchObject({ exit: 0, applied: 0, ...opens });
-    const { out } = await bank.run("import", file, "--dry-run", "--dir", bank.path("bank"));
+    expect(await pay(file, "--dry-run")).toMatchObject({ exit: 0, applied: 0, ...opens });
+    const { out } = await bank.run("import", file, ...FLAGS, "--dry-run", "--dir", bank.path("bank"));
     expect(out).toContain(
       "opens 1 account and issues 10000.00 EUR:\n  TENANT:T9 (a payer): 10000.00 EUR is issued to it",
     );
     expect(await bank.balance("TENANT:T9")).toBeUndefined();
-    const { err } = await bank.run("import", file, "--dir", bank.path("bank"));
+    const { err } = await bank.run("import", file, ...FLAGS, "--dir", bank.path("bank"));
     expect(err.indexOf("opens 1 account and issues 10000.00 EUR")).toBeLessThan(err.indexOf("payments ["));
     expect(err).toContain("opens 1 account and issues 10000.00 EUR");
   });
@@ -375,15 +317,18 @@ describe("an account that does not exist", () => {
   it("is not opened when --new-accounts forbids it", async () => {
     const payer = bank.file("new-payer.csv", rentOf("T8", "X3"));
     const payee = bank.file("new-payee.csv", fileOf("X4,09:00,TENANT,T2,LAND,L7,1.00,EUR,Rent"));
-    expect(await bank.ledger("import", payer, "--new-accounts", "payees")).toMatchObject({
+    expect(await pay(payer, "--new-accounts", "payees")).toMatchObject({
       exit: 7,
       message: expect.stringContaining("there is no account TENANT:T8, which pays") as string,
     });
-    expect(await bank.ledger("import", payee, "--new-accounts", "none")).toMatchObject({
+    expect(await pay(payee, "--batch-id", "february", "--new-accounts", "none")).toMatchObject({
       exit: 7,
       message: expect.stringContaining("there is no account LAND:L7, which is paid") as string,
     });
-    expect(await bank.ledger("import", payee, "--new-accounts", "payees")).toMatchObject({ exit: 0, applied: 1 });
+    expect(await pay(payee, "--batch-id", "february", "--new-accounts", "payees")).toMatchObject({
+      exit: 0,
+      applied: 1,
+    });
   });
 });
 
@@ -445,9 +390,7 @@ describe("receipts on a disk that fills up", () => {
 
   it("still verify when an older release truncated the last line", async () => {
     const lines = fileOf(...Array.from({ length: 3 }, (_, i) => `C${i},09:00,CUT,A,CUT,B,1.00,EUR,Cut`));
-    expect(
-      await bank.ledger("import", bank.file("cut.csv", lines), "--receipts", bank.path("cut.receipts")),
-    ).toMatchObject({ exit: 0 });
+    expect(await pay(bank.file("cut.csv", lines), "--receipts", bank.path("cut.receipts"))).toMatchObject({ exit: 0 });
     const whole = readFileSync(bank.path("cut.receipts"), "utf8");
     const verified = await bank.ledger(
       "verify",

@@ -40,6 +40,9 @@ const REFERENCES = [
   "= 5 EUR",
 ];
 
+const LOANS = ["--batch-id", "loans", "--new-accounts"];
+const MOVE = ["--batch-id", "move", "--new-accounts", "--issue", "--overdrafts"];
+
 beforeAll(async () => {
   for (const args of [
     ["account", "create", "shop", "--asset", "EUR", "--opening", "1000.00"],
@@ -55,13 +58,13 @@ beforeAll(async () => {
       exit: 0,
     });
   const loans = old.file("loans.journal", "2026-01-01 Loan\n  debts:bank  -700.00 EUR\n  shop\n");
-  expect(await old.ledger("import", loans)).toMatchObject({
+  expect(await old.ledger("import", loans, ...LOANS)).toMatchObject({
     exit: 7,
     message: expect.stringContaining(
       "1: debts:bank pays more than it has: it would be 700.00 EUR below zero; --overdrafts",
     ) as string,
   });
-  expect(await old.ledger("import", loans, "--overdrafts")).toMatchObject({
+  expect(await old.ledger("import", loans, ...LOANS, "--overdrafts")).toMatchObject({
     exit: 0,
     applied: 1,
     overdrafts: [{ id: "debts:bank", asset: "EUR", limit: "700.00" }],
@@ -82,7 +85,7 @@ it("an export whose own disk is full asks no further replica, and leaves no stat
   const { signal } = new AbortController();
   const begin = vi.fn();
   const flags = { dir: old.path("bank"), timeout: 120 };
-  const reading = withConnection(flags, { throwawayKey: true, signal }, async (connection) => {
+  const reading = withConnection(flags, { signal }, async (connection) => {
     const { seq: last, block: hash } = await connection.client.query({ type: "assets" });
     const decimals = new Map(["EUR", "CZK"].map((code) => [code, 2]));
     const onEntries = () => {
@@ -129,7 +132,7 @@ it.runIf(hasPrograms("hledger"))("hledger agrees with the ledger on every balanc
     spawnSync("hledger", ["-f", changed, "balance"], { encoding: "utf8", env: { ...process.env, LANG: "C.UTF-8" } })
       .status,
   ).not.toBe(0);
-  expect(await fresh.ledger("import", changed, "--overdrafts", "--dry-run")).toMatchObject({
+  expect(await fresh.ledger("import", changed, ...MOVE, "--dry-run")).toMatchObject({
     exit: 7,
     code: "FILE_INVALID",
   });
@@ -137,16 +140,16 @@ it.runIf(hasPrograms("hledger"))("hledger agrees with the ledger on every balanc
 
 it("importing the journal into a new ledger reproduces its balances and texts, and a second import moves nothing", async () => {
   const journal = old.path("out.journal");
-  expect(await fresh.ledger("import", journal, "--overdrafts", "--dry-run")).toMatchObject({
+  expect(await fresh.ledger("import", journal, ...MOVE, "--dry-run")).toMatchObject({
     exit: 0,
     format: "journal",
     applied: 0,
     issues: {},
   });
   const applied = 5 + REFERENCES.length;
-  expect(await fresh.ledger("import", journal, "--overdrafts")).toMatchObject({ exit: 0, applied, refused: 0 });
+  expect(await fresh.ledger("import", journal, ...MOVE)).toMatchObject({ exit: 0, applied, refused: 0 });
   expect(await balancesOf(fresh)).toEqual(await balancesOf(old));
-  expect(await fresh.ledger("import", journal, "--overdrafts")).toMatchObject({
+  expect(await fresh.ledger("import", journal, ...MOVE)).toMatchObject({
     exit: 0,
     applied: 0,
     replayed: applied,

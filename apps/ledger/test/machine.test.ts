@@ -263,7 +263,7 @@ describe("admins", () => {
 
 describe("genesis", () => {
   it.each([
-    [{ ...GENESIS, ledger: 7 }, "genesis.ledger"],
+    [{ ...GENESIS, ledger: 8 }, "genesis.ledger"],
     [{ ...GENESIS, members: [] }, "genesis.members"],
     [{ ...GENESIS, members: [{ publicKey: "xyz", roles: ["admin"] }] }, "genesis.members.0.publicKey"],
     [{ ...GENESIS, members: [{ publicKey: publicKeyOf("x"), roles: ["member"] }] }, "genesis.members"],

@@ -92,7 +92,19 @@ async function measure(api: string, gateway: ChildProcess, head: number): Promis
 
 try {
   const port = String(await freePorts(1));
-  execFileSync(process.execPath, [PROGRAM, "init", dir, "--replicas", "1", "--port", port, "--asset", "EUR:2"]);
+  execFileSync(process.execPath, [
+    PROGRAM,
+    "init",
+    dir,
+    "--replicas",
+    "1",
+    "--port",
+    port,
+    "--asset",
+    "EUR:2",
+    "--clients",
+    "open",
+  ]);
   await start("start", "--home", join(dir, "replica-0"), "--log-level", "silent");
   const { child, ready } = await start("serve", "--dir", dir, "--port", "0");
   const api = `${/http:\/\/[^/]+/.exec(ready)?.[0]}/api/v1`;

@@ -1,4 +1,4 @@
-/** A ledger with `--reads application` shows its data to members only. */
+/** A ledger shows its data to members only. */
 import { copyFileSync, readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { RunningBank } from "./running-bank.ts";
@@ -23,7 +23,7 @@ function read(bank: RunningBank, ...flags: readonly string[]): Promise<unknown> 
 }
 
 test("a key reads a new ledger only while it has a role, and the gateway works with a member's key", async () => {
-  const bank = await bankWithAccount("--reads", "application");
+  const bank = await bankWithAccount();
   const key = bank.path("auditor.key");
   const { publicKey } = JSON.parse(readFileSync(key, "utf8")) as { readonly publicKey: string };
   expect(await read(bank, "--key", key)).toMatchObject([DENIED, DENIED]);
@@ -34,14 +34,16 @@ test("a key reads a new ledger only while it has a role, and the gateway works w
 
   const gateway = await bank.serve();
   const statusOf = async (path: string, headers = {}) => (await fetch(gateway + path, { headers })).status;
-  for (const path of ["/api/v1/accounts/alice", "/api/v1/transfers", "/api/v1/feed", "/events?limit=1"]) {
+  for (const path of ["/api/v1/accounts/alice", "/api/v1/transfers", "/api/v1/feed"]) {
     expect(await statusOf(path), path).toBe(401);
     await expect.poll(() => statusOf(path, bank.ownToken()), SOON).toBe(200);
   }
+  // This route would have to judge each caller's key, which a gateway without a mirror cannot do.
+  expect(await statusOf("/events?limit=1")).toBe(503);
 }, 180_000);
 
 test("an existing ledger restricts reading by a reconfiguration, also for commands with its first cluster file", async () => {
-  const bank = await bankWithAccount();
+  const bank = await bankWithAccount("--clients", "open");
   const plan = bank.path("change.json");
   const first = bank.path("first.json");
   copyFileSync(bank.path("bank/cluster.json"), first);

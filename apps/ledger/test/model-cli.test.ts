@@ -2,7 +2,6 @@
  * Tests legs, reservations, frozen accounts, approvals and key replacement through the command line, the gateway's
  * statements and the chain.
  */
-import { writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Movement, Movements } from "../src/gateway/api.ts";
 import { RunningBank } from "./running-bank.ts";
@@ -29,7 +28,8 @@ afterAll(() => bank.stop());
 
 /** Returns an account's statement once the gateway has reached block `seq`. */
 async function statement(id: string, seq: number): Promise<readonly Movement[]> {
-  const get = async <T>(path: string): Promise<T> => (await fetch(`${url}/api/v1/${path}`)).json() as Promise<T>;
+  const get = async <T>(path: string): Promise<T> =>
+    (await fetch(`${url}/api/v1/${path}`, { headers: bank.ownToken() })).json() as Promise<T>;
   await expect
     .poll(async () => (await get<{ blocks: { seq: number }[] }>("blocks?limit=1")).blocks[0]?.seq, { timeout: 60_000 })
     .toBeGreaterThanOrEqual(seq);
@@ -134,10 +134,8 @@ describe("a reservation", () => {
       })
       .toBe("expired");
     expect(await bank.ledger("reservation", "list", "--account", "alice")).toMatchObject({ reservations: [] });
-    // The import searches the blocks for earlier payments, and one of these blocks holds the result of a timer.
-    const file = bank.path("after.jsonl");
-    writeFileSync(file, '{"id":"J1","from":"alice","to":"shop","amount":1,"asset":"EUR"}\n');
-    expect(await bank.ledger("import", file, "--dry-run")).toMatchObject({ exit: 0 });
+    // The latest blocks hold the result of a timer, which a statement must pass.
+    expect(await bank.ledger("statement", "alice")).toMatchObject({ exit: 0 });
   });
 
   test("reports its status when it is created again with the same key", async () => {
@@ -196,7 +194,7 @@ test("keys can be replaced, and the whole chain still verifies", async () => {
   expect((await bank.ledger("transfer", "shop", "alice", "1.00", "EUR", "--key", bank.path("bob.key"))).exit).toBe(0);
   expect((await bank.ledger("asset", "issuer", "CZK", bobKey)).exit).toBe(0);
   expect((await bank.ledger("issue", "shop", "5.00", "CZK", "--key", bank.path("bob.key"))).exit).toBe(0);
-  expect(await bank.ledger("upgrade")).toMatchObject({ replayed: true, rules: 4 });
+  expect(await bank.ledger("upgrade")).toMatchObject({ exit: 0, replayed: true });
   expect((await bank.ledger("totals")).exit).toBe(0);
   expect(await bank.ledger("audit")).toMatchObject({ exit: 0, broken: [], reservations: 3 });
   expect((await bank.ledger("verify", "chain")).exit).toBe(0);

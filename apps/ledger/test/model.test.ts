@@ -40,7 +40,7 @@ describe("a transfer with legs", () => {
     const first = applied(ledger.apply("alice", split));
     expect(first).toMatchObject({ replayed: false, balance: "39.50", balances: ["40.00", "34.50", "39.50"] });
     expect([balancesOf(ledger), ledger.sum("EUR")]).toEqual([["39.50", "26.00", "34.50"], "0"]);
-    expect(applied(ledger.apply("alice", split))).toEqual({ ...first, replayed: true });
+    expect(applied(ledger.apply("alice", split))).toEqual({ ...first, replayed: true, earlier: undefined });
     expect(ledger.ask({ type: "summary" })).toMatchObject({ transfers: 1 });
   });
 

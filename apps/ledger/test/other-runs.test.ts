@@ -202,7 +202,7 @@ describe.each([6, 7])("under rules %i", (rules) => {
   test("rows of different payers may share an id, but those of one payer may not", async () => {
     const bench = open(rules);
     const file = table("1,d:1,d:2,2,EUR", "1,d:2,a:1,1,EUR");
-    expect(await outcomes(bench, file, { batchId: "x" })).toEqual(["paid", "paid"]);
+    expect(await outcomes(bench, file, { batchId: "x", newAccounts: "checked" })).toEqual(["paid", "paid"]);
     expect(await outcomes(bench, file, { batchId: "x" })).toEqual(["replayed", "replayed"]);
     const twice = table("1,d:1,a:1,2,EUR", "1,d:1,b:1,1,EUR");
     await expect(pay(bench, twice, { batchId: "y" })).rejects.toMatchObject({ code: "FILE_INVALID" });

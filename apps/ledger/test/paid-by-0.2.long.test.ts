@@ -1,13 +1,12 @@
 /**
  * Imports files again into a ledger that release 0.2 paid them into. `make-paid-by-0.2.ts` made the sample. Nothing may
- * be paid twice, whether the import still finds those payments in recent blocks or only in the ledger's state.
+ * be paid twice, whether the ledger still has the blocks of those payments or only their state.
  */
 import { copyFileSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { withConnection } from "../src/cli/connection.ts";
-import { JOURNAL_BLOCKS_MAX } from "../src/import/recognition/journal.ts";
+import type { RowResult } from "../src/import/results.ts";
 import { iban, pain001 } from "./pain001-file.ts";
 import { RunningBank } from "./running-bank.ts";
 
@@ -26,90 +25,78 @@ async function recover(bank: RunningBank): Promise<void> {
 }
 
 describe.each([
-  { age: "in recent blocks", blocks: 0, prepare: undefined },
-  { age: "before a recovery", blocks: 0, prepare: recover },
-  ...(process.env["NARSES_E2E"] === "full"
-    ? [{ age: "long ago", blocks: JOURNAL_BLOCKS_MAX, prepare: undefined }]
-    : []),
-])("what release 0.2 paid $age", ({ blocks, prepare }) => {
+  { age: "in recent blocks", prepare: undefined },
+  { age: "before a recovery", prepare: recover },
+])("what release 0.2 paid $age", ({ prepare }) => {
   let bank: RunningBank;
-  const again = (name: string, ...flags: readonly string[]): Promise<object> =>
-    bank.ledger("import", bank.path(name), ...flags);
-  const edited = (name: string, edit: (text: string) => string, ...flags: readonly string[]): Promise<object> =>
-    bank.ledger("import", bank.file(`edited-${name}`, edit(readFileSync(bank.path(name), "utf8"))), ...flags);
-  const refusal = (text: string): object => ({ message: expect.stringContaining(text) as string });
+  /** Returns the code of each row, or else its status. For a file that is refused as a whole, it returns that code. */
+  async function again(name: string, ...flags: readonly string[]): Promise<unknown> {
+    const { rows, code } = await bank.ledger("import", bank.path(name), ...flags);
+    return (rows as RowResult[] | undefined)?.map((row) => row.code ?? row.status) ?? code;
+  }
+  function edited(name: string, edit: (text: string) => string, ...flags: readonly string[]): Promise<unknown> {
+    bank.file(`edited-${name}`, edit(readFileSync(bank.path(name), "utf8")));
+    return again(`edited-${name}`, ...flags);
+  }
+  const JOURNAL = ["--overdrafts", "--new-accounts", "--batch-id"];
 
   beforeAll(async () => {
     bank = await RunningBank.open(SAMPLE, prepare);
-    await withConnection({ dir: bank.path("bank"), timeout: 60 }, {}, async ({ ledger }) => {
-      for (let i = 0; i < blocks; i++) await ledger.ask({ type: "summary" });
-    });
+    expect(await again("wages.xml")).toBe("RULES_OLD");
+    const plan = bank.path("upgrade.json");
+    for (const args of [
+      ["plan", plan, "--upgrade"],
+      ["sign", plan, "--home", bank.path("bank/replica-0")],
+      ["apply", plan],
+    ])
+      expect(await bank.ledger("cluster", ...args)).toMatchObject({ exit: 0 });
   });
   afterAll(() => bank.stop());
 
-  it("is not mistaken for the wages in a file that was created later", async () => {
-    const later = (text: string): string => text.replaceAll("2026-03-27", "2099-04-28");
-    expect(await edited("wages.xml", later)).toMatchObject({ exit: 4, code: "IMPORT_REPEATED" });
-    expect(await bank.balance(iban(2))).toBe("2100.00");
-  });
-
-  it("is replayed if it was read correctly", async () => {
-    expect(await again("wages.xml")).toMatchObject({ exit: 0, applied: 0, replayed: 1 });
-    expect(await again("wages.xml")).toMatchObject({ exit: 0, applied: 0, replayed: 1 });
-    expect(await again("list.csv")).toMatchObject({ exit: 0, applied: 0, replayed: 1 });
+  it("is not paid again, although its keys name no date", async () => {
+    expect(await again("wages.xml")).toEqual(["RUN_REPEATED"]);
+    expect(await again("list.csv", "--batch-id", "list")).toEqual(["RUN_REPEATED"]);
+    expect([await bank.balance(iban(2)), await bank.balance("bob")]).toEqual(["2100.00", "12.50"]);
   });
 
   it("is completed if a file was partly paid", async () => {
     await bank.ledger("issue", iban(3), "20000.00", "EUR");
-    expect(await again("partly.xml")).toMatchObject({ exit: 0, applied: 1, replayed: 1 });
-    expect(await again("partly.xml")).toMatchObject({ exit: 0, applied: 0, replayed: 2 });
+    expect(await again("partly.xml")).toEqual(["RUN_REPEATED", "paid"]);
+    expect(await again("partly.xml")).toEqual(["RUN_REPEATED", "replayed"]);
     expect(await bank.balance(iban(4))).toBe("20010.00");
   });
 
   it("is not paid again to accounts with bank codes, which are opened only on request", async () => {
-    expect(await again("banks.xml")).toMatchObject({
+    expect(await bank.ledger("import", bank.path("banks.xml"), "--new-accounts")).toMatchObject({
       exit: 7,
-      ...refusal("there is no account 110011:5000, which pays, but there is 5000"),
+      message: expect.stringContaining("there is no account 110011:5000, which pays, but there is 5000") as string,
     });
-    expect(await again("banks.xml", "--new-accounts", "any", "--opening-balance", "30000")).toMatchObject({
-      exit: 4,
-      applied: 1,
-      refusals: [refusal("100.00 EUR from 5000 to 7000"), refusal("250.00 EUR from 5000 to 7000")],
-    });
-    expect(await again("banks.xml")).toMatchObject({ exit: 4, applied: 0, replayed: 1, refused: 2 });
+    const flags = ["--new-accounts", "any", "--opening-balance", "30000"];
+    expect(await again("banks.xml", ...flags)).toEqual(["RUN_REPEATED", "RUN_REPEATED", "paid"]);
     expect([await bank.balance("110011:5000"), await bank.balance("220022:7000")]).toEqual(["10000.00", undefined]);
   });
 
   it("is not paid again with its invoice number, and an invoice that it could be needs an id", async () => {
-    const refused = { exit: 4, applied: 0, refusals: [refusal("release 0.2 read such lines differently")] };
-    expect(await again("invoice.xml")).toMatchObject(refused);
-    expect(await again("named.xml", "--batch-id", "march")).toMatchObject(refused);
+    expect(await again("invoice.xml")).toEqual(["RUN_REPEATED"]);
+    expect(await again("named.xml", "--batch-id", "march")).toEqual(["RUN_REPEATED"]);
     const second = (text: string): string => text.replace("INV-1", "INV-2");
-    expect(await edited("invoice.xml", second)).toMatchObject(refused);
-    expect(await edited("invoice.xml", (text) => second(text).replace("NOTPROVIDED", "2"))).toMatchObject({
-      exit: 0,
-      applied: 1,
-    });
+    expect(await edited("invoice.xml", second)).toEqual(["RUN_REPEATED"]);
+    expect(await edited("invoice.xml", (text) => second(text).replace("NOTPROVIDED", "2"))).toEqual(["paid"]);
   });
 
-  it("is replayed from a file in which other lines now repeat its id", async () => {
+  it("is found in a file in which other lines now repeat its id", async () => {
     const bonus = { id: "BONUS", to: iban(10), amount: "30.00" };
-    await edited("half.xml", () => pain001(iban(9), [{ ...bonus, to: iban(11) }, bonus]));
+    await edited("half.xml", () => pain001(iban(9), [{ ...bonus, to: iban(11) }, bonus]), "--new-accounts");
     expect([await bank.balance(iban(10)), await bank.balance(iban(11))]).toEqual(["30.00", "30.00"]);
   });
 
   it("is not paid again in the commodity or amount that the journal really has", async () => {
-    const trip = { exit: 4, applied: 0, replayed: 1, refusals: [refusal("another asset: 4.20 USD")] };
-    expect(await edited("trip.journal", (text) => `${text}D 1000.00 EUR\n`, "--overdrafts")).toMatchObject(trip);
-    expect(await again("trip.journal", "--overdrafts")).toMatchObject(trip);
-    expect(await again("marks.journal", "--overdrafts")).toMatchObject({
-      applied: 0,
-      refusals: [refusal("another amount: 2500.00 USD")],
-    });
-    expect(await again("fuel.journal", "--overdrafts")).toMatchObject({ exit: 7 });
-    expect(await edited("fuel.journal", (text) => `decimal-mark ,\n${text}`, "--overdrafts")).toMatchObject({
-      applied: 0,
-      refusals: [refusal("another amount: 1250.00 EUR")],
-    });
+    const trip = ["RUN_REPEATED", "PAID_BY_OTHER_RUN"];
+    expect(await edited("trip.journal", (text) => `${text}D 1000.00 EUR\n`, ...JOURNAL, "trip")).toEqual(trip);
+    expect(await again("trip.journal", ...JOURNAL, "trip")).toEqual(trip);
+    expect(await again("marks.journal", ...JOURNAL, "marks")).toEqual(["RUN_REPEATED"]);
+    expect(await again("fuel.journal", ...JOURNAL, "fuel")).toBe("FILE_INVALID");
+    const marked = (text: string): string => `decimal-mark ,\n${text}`;
+    expect(await edited("fuel.journal", marked, ...JOURNAL, "fuel")).toEqual(["RUN_REPEATED"]);
   });
 });

@@ -123,7 +123,11 @@ describe("a reservation", () => {
       { asset: "EUR", balance: "50.00", overdraft: "0.00" },
       "0",
     ]);
-    expect(applied(ledger.apply("alice", post({ amount: "50.00" })))).toEqual({ ...paid, replayed: true });
+    expect(applied(ledger.apply("alice", post({ amount: "50.00" })))).toEqual({
+      ...paid,
+      replayed: true,
+      earlier: undefined,
+    });
     for (const again of [post(), post({ amount: "20" }), VOID])
       expect(refused(ledger.apply("alice", again)).code).toBe("RESERVATION_ENDED");
     expect(ledger.advance(120_000)).toEqual([]);

@@ -30,7 +30,8 @@ function review(change: (genesis: LedgerGenesis) => Partial<LedgerGenesis>) {
 
 beforeAll(async () => {
   for (const name of [...NAMES, "elm"]) await ledger(`member new @${name} --host ${name}.example`);
-  await ledger(`init @all ${NAMES.map((name) => `--member @${name}/member.json --grant ${name}=${name}:`).join(" ")}`);
+  const members = NAMES.map((name) => `--member @${name}/member.json --grant ${name}=${name}:`);
+  await ledger(`init @all ${members.join(" ")} --asset EUR:2:acme --asset CZK:2:acme`);
 });
 
 test("the review of an honest file names the approvals and the issuers, without a warning", async () => {
@@ -76,7 +77,7 @@ test("a founder is warned of the issuer when it reviews and when it joins", asyn
 });
 
 test("a party does not join a ledger that could never leave rules 2", async () => {
-  expect(await review(() => ({ ledger: 2, parties: undefined }))).toEqual({
+  expect(await review(() => ({ ledger: 2, parties: undefined, strict: undefined }))).toEqual({
     exit: 3,
     text: expect.stringContaining("names rules 2"),
   });

@@ -61,6 +61,24 @@ test("the replicas replace a lost admin key, and an approval shows until it is w
   expect(await bank.ledger("verify", "chain")).toMatchObject({ exit: 0 });
 });
 
+test("the replicas replace a lost admin key of a ledger that admits only its members, without a plan", async () => {
+  const bank = await RunningBank.start();
+  onTestFinished(() => bank.stop());
+  await bank.ledger("account", "create", "alice", "--asset", "EUR", "--opening", "5.00");
+  const keys = [await newKey(bank, "x.key"), await newKey(bank, "y.key")];
+  const asReplica = (id: number) => ["--key", bank.path(`bank/replica-${id}/replica.key`)];
+  const asX = ["--key", bank.path("x.key")];
+  const replace = (id: number) =>
+    bank.ledger("admins", "set", ...keys.flatMap((key) => ["--admin", key]), ...asReplica(id));
+  for (const id of [0, 1]) expect(await replace(id)).toMatchObject({ exit: 4, code: "APPROVAL_PENDING" });
+  expect(await bank.ledger("account", "freeze", "alice", ...asX)).toMatchObject({ code: "ACCESS_DENIED" });
+  expect(await replace(2)).toMatchObject({ exit: 0, needed: 2 });
+  await expect
+    .poll(() => bank.ledger("account", "freeze", "alice", ...asX), PATIENCE)
+    .toMatchObject({ code: "APPROVAL_PENDING" });
+  expect(await bank.ledger("account", "freeze", "alice")).toMatchObject({ code: "NOT_ALLOWED" });
+});
+
 test("a pilot of release 0.2 switches to the newest rules, warns those who join, and shares its admin rights", async () => {
   const bank = await RunningBank.open(fileURLToPath(new URL("paid-by-0.2.tar.gz", import.meta.url)));
   onTestFinished(() => bank.stop());

@@ -59,7 +59,7 @@ async function succeeded(child: Child): Promise<void> {
 }
 
 const importOf = (bank: string, name: string) =>
-  `import @${bank}/${name}.csv --batch-id ${name} --receipts @${bank}/${name}.receipts ${flagsOf(bank)}`;
+  `import @${bank}/${name}.csv --batch-id ${name} --new-accounts --receipts @${bank}/${name}.receipts ${flagsOf(bank)}`;
 
 const isPaying = ({ stderr }: Child) => /payments .* of /.test(stderr);
 

@@ -55,7 +55,7 @@ afterAll(stop);
 describe.runIf(hasPrograms("hledger"))("after three days of SEPA files, a new key and pruning", () => {
   beforeAll(async () => {
     beginDay(0);
-    await found("--strict");
+    await found();
     await twice("a", "grants plan @early-#.json --grant a=EARLY:");
     for (const bank of PARTIES) {
       await twice(bank, `account create ${accountOf(bank)}`);
@@ -74,7 +74,9 @@ describe.runIf(hasPrograms("hledger"))("after three days of SEPA files, a new ke
   test("a table's row to the bank's own IBAN with a wrong digit opens no account", async () => {
     const typo = accountOf("a", 2).replace(/2$/, "3");
     site.file("a/typo.csv", `id,from,to,amount,asset\n1,${accountOf("a")},${typo},5.00,EUR\n`);
-    expect(JSON.stringify(await as("a", "import @a/typo.csv --batch-id typo", 7))).toContain("check digits");
+    expect(JSON.stringify(await as("a", "import @a/typo.csv --batch-id typo --new-accounts any", 7))).toContain(
+      "check digits",
+    );
   });
 
   test.each(PARTIES)("bank %s pays no old file again, and hledger agrees with its statement", async (bank) => {
@@ -94,7 +96,7 @@ describe.runIf(hasPrograms("hledger"))("after three days of SEPA files, a new ke
     const rows = [`P1,${accountOf("a")},${accountOf("b")},1.00,EUR`, `P2,a:empty,${accountOf("b")},2.00,EUR`];
     site.file("day.csv", `id,from,to,amount,asset\n${rows.join("\n")}\n`);
     await twice("a", "import @day.csv", 2);
-    await twice("a", "import @day.csv --batch-id day --results @paid-#.csv", 4);
+    await twice("a", "import @day.csv --batch-id day --new-accounts --results @paid-#.csv", 4);
     expect(textOf("paid-1.csv")).toMatch(/,paid,.*\r\n.*,refused,,OVERDRAFT,/);
     await as("a", "issue a:empty 2.00 EUR");
     for (const report of await twice("a", "import @day.csv --batch-id day --report-only --receipts @#.receipts", 4))
