@@ -45,7 +45,7 @@ function run(...args: readonly string[]) {
 /** Returns the last block, and the bytes of those after `from`. */
 const chainAfter = (dir: string, from: number) =>
   withConnection({ dir, timeout: 120 }, {}, async ({ client, cluster }) => {
-    const { seq: last } = (await client.call(0, "status")) as { readonly seq: number };
+    const { executedSeq: last } = (await client.call(0, "status")) as { readonly executedSeq: number };
     let bytes = 0;
     for (let seq = from + 1; seq <= last; seq++)
       bytes += (await fetchBlock(client, 0, seq, codecOf(cluster))).bytes.length;

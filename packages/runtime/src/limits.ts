@@ -112,6 +112,8 @@ export const CALL_DEBT_MS_MAX = 50;
 export const STALL_DEBT_MS = 250;
 /** Share of this process's time for the call `follow`, which mirrors make. Beyond it they get more blocks less often. */
 export const FOLLOW_BUSY_SHARE = 0.25;
+/** Share of this process's time for the call `app-query`, with which a ledger's import looks up every row of its file. */
+export const APP_QUERY_BUSY_SHARE = 0.25;
 /** Calls of `follow` that wait for the next block. Further calls are answered at once, so their callers must poll. */
 export const FOLLOW_WAITS_MAX = 256;
 /** An answer to `follow` ends after the block with which it has read this many bytes. */

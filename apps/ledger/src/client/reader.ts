@@ -71,17 +71,17 @@ export class Reader {
   }
 
   /** Makes one lookup for each item. `use` gets the answers in any order, and none for an account that does not exist. */
-  async lookUp<Item, Type extends Lookup["type"]>(
+  async lookUp<Item, const Asked extends Lookup>(
     items: readonly Item[],
-    lookupOf: (item: Item) => Lookup & { readonly type: Type },
-    use: (item: Item, answer: Answers[Type]) => void,
+    lookupOf: (item: Item) => Asked,
+    use: (item: Item, answer: Answers[Asked["type"]]) => void,
   ): Promise<void> {
     const starts = Array.from({ length: Math.ceil(items.length / LOOKUPS_MAX) }, (_, i) => i * LOOKUPS_MAX);
     const look = async (start: number): Promise<void> => {
       const some = items.slice(start, start + LOOKUPS_MAX);
       const parts = await Promise.all(partsOf(some.map(lookupOf)).map((part) => this.#answersTo(part)));
       for (const [i, answer] of parts.flat().entries())
-        if (answer !== null) use(some[i] as Item, answer as Answers[Type]);
+        if (answer !== null) use(some[i] as Item, answer as Answers[Asked["type"]]);
     };
     await pipeline(starts, look, { ...CALLS, signal: this.signal });
   }

@@ -13,7 +13,7 @@ export async function existingOf(
 ): Promise<ReadonlyMap<string, AccountAnswer>> {
   const existing = new Map<string, AccountAnswer>();
   const keep = (id: string, account: AccountAnswer): void => void existing.set(id, account);
-  if (total >= wanted.size) await reader.lookUp([...wanted], (id) => ({ type: "account" as const, id }), keep);
+  if (total >= wanted.size) await reader.lookUp([...wanted], (id: string) => ({ type: "account", id }), keep);
   else for await (const account of reader.accounts()) if (wanted.has(account.id)) keep(account.id, account);
   return existing;
 }

@@ -20,6 +20,12 @@ interface Wanted {
   readonly payer: string;
 }
 
+/** A key, and the id under which the ledger may keep it. */
+interface Place {
+  readonly key: string;
+  readonly keeper: string;
+}
+
 const READS = { chunk: 32, chunksInFlight: 1 } as const;
 const digestOf = payloadDigest(hasher);
 
@@ -46,22 +52,18 @@ export async function usedKeys(
     keepers.getOrInsertComputed(payer, () => keepersOf(payer, search)).map((keeper) => ({ key, keeper })),
   );
   const uses = new Map<string, KeyUse>();
-  const note = ({ key, keeper }: (typeof places)[number], { used }: UsedKeyAnswer): void => {
+  const note = ({ key, keeper }: Place, { used }: UsedKeyAnswer): void => {
     if (used === null) return;
     if (keeper === client.id) uses.set(key, used);
     else uses.getOrInsert(key, { ...used, isOfOtherKey: true });
   };
-  const prove = async (place: (typeof places)[number]): Promise<void> => {
+  const prove = async (place: Place): Promise<void> => {
     const { value } = await client.read(usedKeyName(place.keeper, place.key), { atLeastSeq, signal });
     const used = value as UsedKey | undefined;
     note(place, { used: used === undefined ? null : { ...used, payload: toHex(used.payload) } });
   };
   if (behavioursOf(reader).answersLookups)
-    await reader.lookUp(
-      places,
-      ({ key, keeper }) => ({ type: "used-key" as const, keeper, idempotencyKey: key }),
-      note,
-    );
+    await reader.lookUp(places, ({ key, keeper }: Place) => ({ type: "used-key", keeper, idempotencyKey: key }), note);
   else await pipeline(places, prove, { ...READS, signal });
   return uses;
 }

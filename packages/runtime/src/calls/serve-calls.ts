@@ -4,6 +4,7 @@ import { AUTHENTICATE_CALL, EPOCHS_CALL, FOLLOW_CALL, MARK_CALL } from "@narses/
 import { decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
 import * as z from "zod";
 import {
+  APP_QUERY_BUSY_SHARE,
   CALL_BUSY_SHARE,
   CALL_DEBT_MS_MAX,
   CALL_PARAMS_BYTES_MAX,
@@ -118,7 +119,7 @@ class CallServer implements Control {
   readonly #readers: Budget;
   /** Connections that may not read have a budget of their own, so they cannot use up the readers' budget. */
   readonly #strangers: Budget;
-  /** Mirrors call for every block, and snapshots are large. Neither may delay the other calls. */
+  /** Mirrors and imports make many calls, and snapshots are large. None may delay the other calls. */
   readonly #byMethod = new Map<string, Budget>();
 
   constructor(methods: ReadonlyMap<string, Method>, options: ServingOptions) {
@@ -128,6 +129,7 @@ class CallServer implements Control {
     this.#readers = new Budget(CALLS_MAX, timeOf(CALL_BUSY_SHARE), options);
     this.#strangers = new Budget(PUBLIC_CALLS_MAX, timeOf(PUBLIC_CALL_BUSY_SHARE), options);
     this.#byMethod.set(FOLLOW_CALL, new Budget(CALLS_MAX, timeOf(FOLLOW_BUSY_SHARE), options));
+    this.#byMethod.set("app-query", new Budget(CALLS_MAX, timeOf(APP_QUERY_BUSY_SHARE), options));
     if (options.snapshots !== undefined)
       this.#byMethod.set("snapshot", new Budget(CALLS_MAX, options.snapshots.time, options));
     options.access?.onRevoked((connection, refusal) => this.#cancel(connection, refusal));

@@ -2,6 +2,7 @@
 import { readFileSync, statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { basename, resolve } from "node:path";
+import { setFlagsFromString } from "node:v8";
 import { visible } from "@narses/admin";
 import {
   addClusterOptions,
@@ -68,6 +69,8 @@ interface ImportFlags extends ClientFlags {
   readonly repeat?: boolean;
   readonly reportOnly?: boolean;
 }
+
+const LARGE_FILE_BYTES = 4 << 20;
 
 function readFile(file: string): Uint8Array {
   const { size } = statSync(file);
@@ -293,6 +296,8 @@ async function importFile(
   const file = argument(args, 0);
   checkFlags(flags);
   const bytes = readFile(file);
+  // V8 would otherwise let the garbage grow to three times the rows, which stay in memory until the end.
+  if (bytes.length > LARGE_FILE_BYTES) setFlagsFromString("--heap-growing-percent=30");
   if (flags.guess === true)
     return proposeMapping(context, { file, bytes, map: flags.map ?? `${file}.map.json`, encoding: flags.encoding });
   const mapping = loadMapping(flags.map);
