@@ -5,7 +5,8 @@
 import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { VERSION } from "@narses/core";
+import { changeTo } from "@narses/client";
+import { epoch, VERSION } from "@narses/core";
 import type { ReplicaStatus } from "@narses/runtime";
 import { connect, loadCluster, loadKeyFile } from "narses";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -150,6 +151,13 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
     await expectReleases(TODAY);
     await bank.run(TODAY, `transfer ${PAYER} ${PAYEE} 1.00 EUR --idempotency-key command --dir acme`);
     payers.paid.push("command");
+    // Two replicas of each release would stop the cluster if they refused these in different words.
+    const { cluster: current } = newClient.epochs.current;
+    const next = { ...current, epoch: epoch(1) };
+    const { config: raising } = changeTo({ ...next, parameters: { ...current.parameters, executionVersion: 3 } });
+    const { config: plain } = changeTo(next);
+    for (const config of [raising, `following ${"0".repeat(64)}: ${plain}`, `with failing timers: ${plain}`])
+      await expect(newClient.change({ config, signatures: [] })).rejects.toThrow("is not a valid one");
     await payUnder([0, 2]);
     await payUnder([1, 3]);
     await upgrade(0);

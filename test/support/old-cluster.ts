@@ -23,6 +23,7 @@ export async function createOldCluster(directory: string, options: CreateCluster
   const { parameters = {} } = options;
   const allowed = { ...parameters };
   for (const name of REQUIRED_SWITCHES) if (!isSwitchedOn(allowed, name)) delete allowed[name];
+  delete allowed.executionVersion;
   const made = await createCluster(directory, { ...options, parameters: allowed });
   for (const folder of [directory, ...made.homes]) rewriteParameters(join(folder, "cluster.json"), parameters);
   return { ...made, cluster: await loadCluster(made.clusterPath) };

@@ -29,7 +29,9 @@ export function switchesOf(release: ReleaseName, engine?: EngineName | "pbft"): 
     const since = SINCE[name];
     return release === "current" || (since !== undefined && !isAfter(since, release));
   };
-  return Object.fromEntries(Object.entries(todaysSwitches(engine)).filter(([name]) => isKnown(name)));
+  const isBefore08 = release !== "current" && isAfter("0.8", release);
+  const values = { ...todaysSwitches(engine), ...(isBefore08 && { executionVersion: 2 }) };
+  return Object.fromEntries(Object.entries(values).filter(([name]) => isKnown(name)));
 }
 
 /** Returns all parameters that the release wrote for a small PBFT cluster. */

@@ -28,6 +28,7 @@ export {
 export { readPlan, signatureList, writePlan, type Plan } from "./change/plan-file.ts";
 export { planChange } from "./change/plan.ts";
 export { quorumText } from "./change/quorum-check.ts";
+export { previewSteps } from "./change/preview.ts";
 export { describePlan, reviewPlan, signPlan } from "./change/sign.ts";
 export { withdrawSignature } from "./change/withdraw.ts";
 export { clusterHealth } from "./cluster/ask-health.ts";

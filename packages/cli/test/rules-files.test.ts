@@ -1,6 +1,7 @@
 /** Takes real replicas through the life of rules files: founding, new versions, a failed upgrade, replay and restore. */
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { readPlan, signPlan, writePlan } from "@narses/admin";
 import { changeTo, signChange } from "@narses/client";
 import { toHex, type Application } from "@narses/core";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
@@ -65,7 +66,27 @@ test("a cluster runs only the approved file of each version, and its chain repla
   await site.expectOutput("cluster plan @c.plan --dir @c --app-version 2", 2, /--app: this cluster runs rules files/);
   await restart();
   await expect(site.submit("c", 1, { type: "reset" })).rejects.toHaveProperty("data.code", "OPERATION_INVALID");
-  await site.ok("cluster plan @c.plan --dir @c --app @rules");
+  await site.ok("cluster plan @careless.plan --dir @c --app @rules");
+  for (const command of ["approve", "approve --dry-run", "sign"])
+    await site.expectOutput(
+      `cluster ${command} @careless.plan --home @c/replica-0`,
+      3,
+      /refuses 1 pending timer[^]*--fail-timers/,
+    );
+  // A program signs without the preview, so the preflight check must refuse the plan too.
+  const careless = await readPlan(site.path("careless.plan"));
+  const cluster = await loadCluster(site.path("c/cluster.json"));
+  writePlan(
+    site.path("careless.plan"),
+    await signPlan(cluster, careless, { key: site.path("c/replica-0/replica.key") }),
+  );
+  await site.expectOutput("cluster apply @careless.plan --dir @c", 3, /refuses 1 pending timer[^]*--fail-timers/);
+  await site.ok("cluster plan @c.plan --dir @c --app @rules --fail-timers");
+  await site.expectOutput(
+    "cluster approve @c.plan --home @c/replica-0 --dry-run",
+    0,
+    /meant to fail[^]*checked `upgrade`/,
+  );
   await site.expectOutput("cluster sign @c.plan --dir @c --home @c/replica-0", 0, new RegExp(`rules file: ${second}`));
   await site.expectOutput("cluster apply @c.plan --dir @c", 0, /refuses 1 pending timer, first "lease" \(type: /);
   expect(await add(1)).toBe(11);
@@ -111,12 +132,13 @@ test("a failed upgrade keeps the old file in force, and the next version starts 
   await build(shop(3));
   await restart();
   await site.expectOutput("cluster plan @c.plan --dir @c --app @rules", 2, /switch to 2 first/);
-  await add(13);
   // The command would refuse after its dry run, so this stands for a state that changes between that and the switch.
   const { cluster, clusterId } = site.replicas[0]!;
   const { next } = await site.ok("cluster plan @c.plan --dir @c --app @rules --app-version 2");
   await site.ok("cluster sign @c.plan --dir @c --home @c/replica-0");
-  await site.expectOutput("cluster apply @c.plan --dir @c", 3, /`upgrade` fails on replica 0 \(RangeError: unlucky/);
+  await add(13);
+  for (const line of ["apply @c.plan --dir @c", "approve @c.plan --home @c/replica-0 --dry-run"])
+    await site.expectOutput(`cluster ${line}`, 3, /`upgrade` fails on replica 0 \(RangeError: unlucky/);
   const key = signingKeyFromSeed(deriveReplicaSeeds(loadKeyFile(site.path(SIGNER[0]!)).seed).signing);
   const client = await site.replicas[0]!.client(key);
   await client.change(signChange(clusterId, changeTo({ ...cluster, ...(next as object) }), key));

@@ -302,7 +302,7 @@ export {
 export { claimsOf, compactContents, reportOf, type Reporting } from "./protocol/report.ts";
 export { HELD_ENTRY_BYTES, ownBytes, ownText } from "./values/held.ts";
 export { refuseOldValues, REQUIRED_SWITCHES } from "./config/old-values.ts";
-export { isSwitchedOn, SWITCHES, type Switch, type SwitchName } from "./config/switches.ts";
+export { isSwitchedOn, SWITCHES, WITHOUT_VERSION_3, type Switch, type SwitchName } from "./config/switches.ts";
 export { TODAYS_PARAMETERS, todaysSwitches, WINDOW } from "./config/todays-rules.ts";
 export { isAfter, OLDEST_PEER, RELEASE, RELEASES, type Release } from "./config/releases.ts";
 export { adviceOn } from "./application/work-advice.ts";

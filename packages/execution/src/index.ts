@@ -46,4 +46,4 @@ export { isolated, withOwnGlobals } from "./executor/globals.ts";
 export { noteReloader } from "./guard/fresh.ts";
 export { UNKNOWN } from "./guard/unknown-traps.ts";
 export { needsParty, partyIn, type PartyVerdict } from "./executor/party.ts";
-export { hasWithdrawn } from "./reconfiguration/withdrawals.ts";
+export { hasWithdrawn, isVoid } from "./reconfiguration/withdrawals.ts";

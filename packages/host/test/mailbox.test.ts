@@ -48,6 +48,7 @@ function open(directory = temporaryDirectory()) {
     wallMs: () => world.nowMs,
     isEnding: () => world.isEnding,
     hasWithdrawn: (key) => world.withdrawn.includes(key),
+    isVoid: () => false,
   });
   const post = (number: number, key: SigningKey) => mailbox.post(hex(key), planOf(number, [key]));
   const waiting = () => mailbox.waiting().map(({ id }) => id);

@@ -8,7 +8,8 @@ import { toHex } from "@narses/core";
 import { sha256 } from "@narses/crypto";
 
 const EXPIRY = /^expires at (0|[1-9]\d{0,14}): /;
-const AFTER = /^after ([0-9a-f]{64}): /;
+const FAILS_TIMERS = "with failing timers: ";
+const PREDECESSOR = /^(after|following) ([0-9a-f]{64}): /;
 const WITHDRAWAL = /^withdrawal for epoch (0|[1-9]\d{0,9}) of ([0-9a-f]{64})(?:, which expires at (0|[1-9]\d{0,14}))?$/;
 
 /** The contents of a reconfiguration's signed text. */
@@ -18,25 +19,42 @@ export interface ChangeTerms {
   /** The last agreed time, in Unix milliseconds, at which the change may be ordered. Undefined means no limit. */
   readonly expiresAtMs: number | undefined;
   /** The digest of the configuration that must be in force when the change is ordered, if the change names one. */
-  readonly after?: string;
+  readonly after?: string | undefined;
+  /** The digest of the step that must have begun the current epoch, if the change is a later step of its plan. */
+  readonly following?: string | undefined;
+  /** True if the signers accept that the new rules refuse pending timers. Only the tools read it. */
+  readonly failsTimers?: boolean | undefined;
 }
 
 /** Splits the signed text of a change into its configuration, its expiry and its predecessor. */
 export function termsOf({ config: text }: Pick<ClusterChange, "config">): ChangeTerms {
   const expiry = EXPIRY.exec(text);
-  const rest = text.slice(expiry?.[0].length ?? 0);
-  const after = AFTER.exec(rest)?.[1];
-  const terms = { config: rest.replace(AFTER, ""), expiresAtMs: expiry === null ? undefined : Number(expiry[1]) };
-  return after === undefined ? terms : { ...terms, after };
+  const unlimited = text.slice(expiry?.[0].length ?? 0);
+  const failsTimers = unlimited.startsWith(FAILS_TIMERS);
+  const rest = unlimited.slice(failsTimers ? FAILS_TIMERS.length : 0);
+  const [mark = "", word, digest] = PREDECESSOR.exec(rest) ?? [];
+  return {
+    config: rest.slice(mark.length),
+    expiresAtMs: expiry === null ? undefined : Number(expiry[1]),
+    ...(word !== undefined && { [word]: digest }),
+    ...(failsTimers && { failsTimers }),
+  };
 }
 
-/**
- * Returns the change, valid only while the configuration with this digest is in force (see `configDigestOf`). The steps
- * of a larger plan are signed in advance, and none may be applied after some other change. Call it before `withExpiry`.
- */
-export const withPredecessor = (change: ClusterChange, digest: string): ClusterChange => ({
+/** Returns the signed text with these terms. It is the inverse of `termsOf`. */
+export function textOf({ config, expiresAtMs, failsTimers, after, following }: ChangeTerms): string {
+  const mark = following === undefined ? after && `after ${after}: ` : `following ${following}: `;
+  const change = { config: `${failsTimers === true ? FAILS_TIMERS : ""}${mark ?? ""}${config}`, signatures: [] };
+  return (expiresAtMs === undefined ? change : withExpiry(change, expiresAtMs)).config;
+}
+
+/** Returns the digest by which a step names the whole signed text of the one before it. */
+export const stepDigestOf = (text: string): string => toHex(sha256(new TextEncoder().encode(text)));
+
+/** Returns the change, valid only while the configuration with this digest is in force (see `configDigestOf`). */
+export const withPredecessor = (change: ClusterChange, after: string): ClusterChange => ({
   ...change,
-  config: `after ${digest}: ${change.config}`,
+  config: textOf({ ...termsOf(change), after }),
 });
 
 /**
@@ -56,12 +74,14 @@ export interface ChangeId {
   readonly digest: string;
   /** The expiry in Unix milliseconds, if the change has one. */
   readonly expiresAtMs?: number | undefined;
+  /** The step from which the change inherits withdrawals, as in `ChangeTerms`. */
+  readonly following?: string | undefined;
 }
 
 /** Returns the digest and the expiry that identify a reconfiguration, whoever has signed it. */
 export function changeIdOf(change: ClusterChange): ChangeId {
-  const { config, expiresAtMs } = termsOf(change);
-  return { digest: toHex(sha256(new TextEncoder().encode(config))), expiresAtMs };
+  const { config, expiresAtMs, following } = termsOf(change);
+  return { digest: stepDigestOf(config), expiresAtMs, ...(following !== undefined && { following }) };
 }
 
 /** Identifies the reconfiguration from which an approver withdraws its signature. */

@@ -6,6 +6,7 @@
  * is part of the agreed result, so it must not depend on the program's version.
  */
 import {
+  behavioursOf,
   fromHex,
   quorums,
   requireKnownParameters,
@@ -30,6 +31,7 @@ export type ChangeProblem =
   | "KEY_REUSED"
   | "CHANGE_UNSIGNED"
   | "CHANGE_EXPIRED"
+  | "CHANGE_VOID"
   | "CHANGE_WITHDRAWN";
 
 /** The verdict on a reconfiguration: the next configuration, or the reason for the refusal. */
@@ -58,7 +60,7 @@ export function changeTo(next: ClusterConfig, signatures: ClusterChange["signatu
   return { config: configTextOf(next), signatures };
 }
 
-/** Returns the digest by which `withPredecessor` names a configuration. */
+/** Returns the digest by which the term `after` names a configuration. */
 export const configDigestOf = (cluster: ClusterConfig): string => changeIdOf(changeTo(cluster)).digest;
 
 const signingInput = (clusterId: Digest, config: string): Uint8Array => {
@@ -126,6 +128,8 @@ export interface ChangeContext {
   readonly nowMs?: number;
   /** Whether this approver has withdrawn its signature from the change. */
   readonly hasWithdrawn?: (key: string) => boolean;
+  /** True if the change is a later step, and its own plan has not begun the current epoch. */
+  readonly isVoid?: boolean;
 }
 
 /**
@@ -133,8 +137,8 @@ export interface ChangeContext {
  * The result depends only on the arguments, so all replicas agree on it.
  */
 export function judgeChange(context: ChangeContext, change: ClusterChange): JudgedChange {
-  const { clusterId, current, isRetired, nowMs, hasWithdrawn } = context;
-  const { config, expiresAtMs, after } = termsOf(change);
+  const { clusterId, current, isRetired, nowMs, hasWithdrawn, isVoid } = context;
+  const { config, expiresAtMs, after, following } = termsOf(change);
   let next: ClusterConfig;
   try {
     next = parseClusterFile(config);
@@ -148,7 +152,9 @@ export function judgeChange(context: ChangeContext, change: ClusterChange): Judg
     return refused("EPOCH_STALE", `the change is for epoch ${next.epoch}, the next one is ${current.epoch + 1}`);
   if (after !== undefined && after !== configDigestOf(current))
     return refused("EPOCH_STALE", "the change was planned to follow another configuration than the current one");
-  const unsafe = unsafeBecause(current, next, after !== undefined);
+  if (isVoid === true)
+    return refused("CHANGE_VOID", "another plan has begun this epoch, so the later steps of this one are void");
+  const unsafe = unsafeBecause(current, next, (after ?? following) !== undefined);
   if (unsafe !== undefined) return refused("CHANGE_UNSAFE", unsafe);
   const newKeys = keysOf(next).filter((key) => !keysOf(current).includes(key));
   if (newKeys.some(isRetired))
@@ -205,6 +211,11 @@ function unsafeBecause(current: ClusterConfig, next: ClusterConfig, namesPredece
   const raisesVersion = (next.appVersion ?? 1) > (current.appVersion ?? 1);
   if (next.appHash !== undefined && (next.appHash !== current.appHash) !== raisesVersion)
     return "appHash and appVersion change together: each version has one rules file";
+  if (
+    behavioursOf(current.parameters).chainsSteps &&
+    (next.parameters.executionVersion ?? 1) < (current.parameters.executionVersion ?? 1)
+  )
+    return "parameters.executionVersion can only grow";
   if (next.parameters.sessionWindow < current.parameters.sessionWindow)
     return "parameters.sessionWindow can only grow: a smaller one forgets what was executed";
   const moved = next.replicas.find(({ publicKey, networkKey }, id) =>

@@ -4,3 +4,4 @@ export * from "./change-terms.ts";
 export * from "./change.ts";
 export * from "./cluster-file.ts";
 export * from "./next-epoch.ts";
+export * from "./steps.ts";

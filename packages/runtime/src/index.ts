@@ -3,7 +3,7 @@ export { CallError } from "./base/call-error.ts";
 export type { Codec, Effect, Input, LogRecord, OrderingEngine, Recovered } from "./base/port.ts";
 export { systemScheduler, type Scheduler, type Timer } from "./base/scheduler.ts";
 export { systemClock, type Clock } from "./base/ticker.ts";
-export { createTimeShare } from "./base/time-share.ts";
+export { createTimeShare, type TimeShare } from "./base/time-share.ts";
 export { serveCalls } from "./calls/serve-calls.ts";
 export type { DamageStatus, Disk, IntegrityStatus, KeepBlocks, RecentBlocks } from "./base/stores.ts";
 export type { DiskStatus } from "./loop/disk-space.ts";

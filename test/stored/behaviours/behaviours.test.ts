@@ -51,7 +51,7 @@ const MUTANTS = Object.entries(TABLES).flatMap(([table, behavioursOf]) =>
     .flatMap((row) => [true, false].map((value) => [table, row, value] as const)),
 );
 
-const chains = ["chains-0.7", "ledger-0.7", "ledger-rules-7"].flatMap((name) => {
+const chains = ["chains-0.7", "ledger-0.7", "ledger-rules-7", "steps"].flatMap((name) => {
   const sample = readFileSync(new URL(`${name}.v8.br`, import.meta.url));
   return deserialize(brotliDecompressSync(sample)) as readonly StoredChain[];
 });

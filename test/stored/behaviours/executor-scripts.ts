@@ -1,6 +1,9 @@
 /** Reaches each behaviour of the executor. */
+import { changeTo, configDigestOf, signChange, withPredecessor } from "@narses/client";
+import { epoch } from "@narses/core";
+import { encodePayload } from "@narses/wire";
 import { dated } from "../../../packages/core/src/protocol/idempotency.ts";
-import { apply } from "../../../packages/execution/test/support/cluster.ts";
+import { apply, testCluster } from "../../../packages/execution/test/support/cluster.ts";
 import { times, type Script } from "./recorder.ts";
 
 const job = (units: number, bytes = 0) => apply({ type: "job", units, bytes });
@@ -55,3 +58,13 @@ export const EXECUTOR_SCRIPTS: readonly Script[] = [
     run: ({ send }) => send("alice", { type: "job", units: times(2_000, () => 0), bytes: 0 }),
   },
 ];
+
+export const STEP_SCRIPT: Script = {
+  rows: ["executor.chainsSteps"],
+  run({ bundle, order, wait, cluster, clusterId }) {
+    const step = withPredecessor(changeTo({ ...cluster, epoch: epoch(1) }), configDigestOf(cluster));
+    const signed = testCluster().signingKeys.reduce((change, key) => signChange(clusterId, change, key), step);
+    order(bundle("alice", { kind: "change", payload: encodePayload(signed) }));
+    wait(1);
+  },
+};

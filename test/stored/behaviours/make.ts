@@ -1,7 +1,7 @@
 /**
  * Writes the chains of all scripts to the given file. Copy this folder into a checkout of the release that is to be
  * recorded, and run it there with `node --conditions=@narses/source`. Further arguments name versions of the ledger's
- * rules. The file then has the ledger's chains under those instead.
+ * rules. The file then has the ledger's chains under those instead. With the argument `steps`, it has a plan's step.
  */
 import { writeFileSync } from "node:fs";
 import { serialize } from "node:v8";
@@ -11,7 +11,7 @@ import { testCluster } from "../../../packages/execution/test/support/cluster.ts
 import type { AppName, StoredChain } from "./chain.ts";
 import { CONSUL_SCRIPTS } from "./consul-scripts.ts";
 import { ETCD_SCRIPTS } from "./etcd-scripts.ts";
-import { EXECUTOR_SCRIPTS } from "./executor-scripts.ts";
+import { EXECUTOR_SCRIPTS, STEP_SCRIPT } from "./executor-scripts.ts";
 import { LEDGER_SCRIPTS, LEDGER_UPGRADE } from "./ledger-scripts.ts";
 import { startRecorder, type Script } from "./recorder.ts";
 import { ZOOKEEPER_SCRIPTS } from "./zookeeper-scripts.ts";
@@ -44,15 +44,26 @@ async function record(app: AppName, scripts: readonly Script[], allRules: readon
   }
 }
 
-const ledgers = process.argv.slice(3).map((version) => ({ appVersion: Number(version) }));
-if (ledgers.length === 0) {
+const wanted = process.argv.slice(3);
+if (wanted.length === 0) {
   await record("jobs", EXECUTOR_SCRIPTS, EXECUTORS);
   await record("etcd", ETCD_SCRIPTS, VERSIONS);
   await record("zookeeper", ZOOKEEPER_SCRIPTS, VERSIONS);
   await record("consul", CONSUL_SCRIPTS, VERSIONS);
+} else if (wanted.includes("steps")) {
+  await record(
+    "jobs",
+    [STEP_SCRIPT],
+    [2, 3].map((executionVersion) => ({ parameters: { executionVersion } })),
+  );
+} else {
+  await record(
+    "ledger",
+    LEDGER_SCRIPTS,
+    wanted.map((version) => ({ appVersion: Number(version) })),
+  );
+  if (wanted.includes("7")) await record("ledger", [LEDGER_UPGRADE], [{ appVersion: 6 }]);
 }
-await record("ledger", LEDGER_SCRIPTS, ledgers);
-if (ledgers.some(({ appVersion }) => appVersion === 7)) await record("ledger", [LEDGER_UPGRADE], [{ appVersion: 6 }]);
 
 const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
 writeFileSync(process.argv[2] ?? "", brotliCompressSync(serialize(chains), { params }), { flag: "wx" });

@@ -18,6 +18,7 @@ export async function startRecorder(app: AppName, cluster: ClusterConfig) {
   }
   const recorder = {
     blocks,
+    cluster,
     clusterId: chain.clusterId,
     time: Date.UTC(2030, 0),
     bundle(name: string, ...operations: readonly Operation[]): Bundle {

@@ -445,7 +445,7 @@ LATER_PARAMETERS: dict[str, tuple[int, int, int]] = {
     "idempotencyMs": (0, 1_000, 2**40),
     "compactViewChange": (False, False, True),
     "pageLog": (False, False, True),
-    "executionVersion": (1, 2, 2),
+    "executionVersion": (1, 2, 3),
     "idempotencyKeysMax": (0, 100, 2**40),
     "pageSplitBytes": (0, 64, 8_192),
     "admitsByParty": (False, False, True),
@@ -590,7 +590,7 @@ def check_parameters(epoch: Epoch, file: dict[str, Value]) -> None:
         "fastReads": not given["fastReads"] or epoch.is_pbft,
         "leaseTicks": lease == 0 or (lease_fits_timeouts and not epoch.is_pbft),
         "linear": not given["linear"] or (epoch.is_pbft and not given["fastReads"]),
-        "idempotencyKeysMax": given["idempotencyKeysMax"] == 0 or given["executionVersion"] == 2,
+        "idempotencyKeysMax": given["idempotencyKeysMax"] == 0 or given["executionVersion"] >= 2,
         "admitsByParty": not given["admitsByParty"] or application_admits,
     }
     for name, holds in fits.items():

@@ -11,7 +11,8 @@ import { HandOver } from "./hand-over.ts";
 import { refuseLockOut } from "./lock-out.ts";
 import { refuseOldPrograms } from "./program-check.ts";
 import { isResumable, openSteps, stepText, validateChange, type OpenStep } from "./open-steps.ts";
-import { nameOf, type Plan, type PlanStep } from "./plan-file.ts";
+import { requireOwnPredecessor } from "./own-step.ts";
+import { checkPlan, nameOf, type Plan, type PlanStep } from "./plan-file.ts";
 import { approvalsOf, newAdminsText } from "./plan-text.ts";
 import { runPreflight } from "./preflight.ts";
 import { checkQuorum, quorumText, requireQuorum, requireReplicas } from "./quorum-check.ts";
@@ -43,7 +44,15 @@ interface Applied {
   readonly blocksAtRisk?: readonly { readonly first: number; readonly last: number }[];
 }
 
-type Job = ApplyOptions & Task & { readonly client: AppClient; readonly plan: Plan; readonly handOver: HandOver };
+interface Job extends Omit<ApplyOptions, keyof Task>, Task {
+  readonly client: AppClient;
+  readonly plan: Plan;
+  readonly handOver: HandOver;
+  /** True if the user has just been shown the steps. */
+  readonly isReviewed: boolean;
+  /** The epochs whose steps this call has decided. */
+  readonly decided: Set<number>;
+}
 
 /** Runs the checks that need no answer from a replica. */
 function checkOffline(step: OpenStep, { epochs, publicKey }: AppClient): void {
@@ -79,7 +88,7 @@ async function check(step: OpenStep, job: Job): Promise<{ members: readonly numb
   const completesGrowth = next === plan.at(-1)?.next && bringsReplica(planned, next);
   const rights = completesGrowth ? noticeLines(noticesOf(reports, current), next) : [];
   const lines = [
-    stepText(step),
+    ...(job.isReviewed ? [step.title].filter(Boolean) : [stepText(step)]),
     quorumText(quorum),
     ...history,
     ...findings.map((line) => `  checked ${line}`),
@@ -104,6 +113,7 @@ const isDecided = (error: unknown): boolean =>
 async function submit(step: PlanStep, job: Job): Promise<Pick<Applied, "block" | "lastSlot"> | undefined> {
   try {
     const { result, seq } = await order(job.client, step, job.signal);
+    job.decided.add(step.next.epoch);
     return { block: seq, lastSlot: (result as { readonly lastSlot: number }).lastSlot };
   } catch (error) {
     if (isDecided(error) && isResumable(job.plan)) return undefined;
@@ -139,6 +149,7 @@ async function applyNext(job: Job): Promise<Applied | undefined> {
   // No step begins unless all of them have their signatures.
   for (const each of open) checkOffline(each, client);
   const { epoch } = step.next;
+  if (!job.decided.has(epoch - 1)) await requireOwnPredecessor(client, plan, step, job.signal);
   const { members, text } = await check(step, job);
   if (job.dryRun === true) return { outcome: "ready", epoch, message: `${text}\nready; nothing was changed` };
   if (await job.handOver.beforeStep(step)) return undefined;
@@ -173,7 +184,19 @@ async function applyNext(job: Job): Promise<Applied | undefined> {
  * const { epoch } = await applyPlan(client, signed, { onProgress: ({ message }) => console.log(message) });
  */
 export async function applyPlan(client: AppClient, plan: Plan, options: ApplyOptions = {}): Promise<Applied> {
-  const task = { ...options, ...taskOf(options, ["dryRun", "wait"]), client, plan };
+  return applyReviewed(client, plan, options, false);
+}
+
+/** Like `applyPlan`. With `isReviewed`, it does not describe the steps again. */
+export async function applyReviewed(
+  client: AppClient,
+  plan: Plan,
+  options: ApplyOptions,
+  isReviewed: boolean,
+): Promise<Applied> {
+  const own = { client, plan, isReviewed, decided: new Set<number>() };
+  const task = { ...options, ...taskOf(options, ["dryRun", "wait"]), ...own };
+  checkPlan(plan);
   return applyWithHistory({ ...task, handOver: new HandOver(task) }).catch((error: unknown) => {
     throw withFate(error, plan, client.epochs);
   });

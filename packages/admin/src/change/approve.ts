@@ -8,7 +8,8 @@ import { Epochs, followByAsking, type AppClient } from "@narses/client";
 import { fateOf } from "@narses/host";
 import { createClientTransport } from "@narses/network";
 import { taskOf, type AdminOptions, type ChangeOptions } from "../options.ts";
-import { applyPlan } from "./apply.ts";
+import { isUpgrade } from "../upgrade/warnings.ts";
+import { applyReviewed } from "./apply.ts";
 import { endOf } from "./fate.ts";
 import { changesMembers } from "./hand-over.ts";
 import {
@@ -24,6 +25,7 @@ import {
 import { approvalsOfSteps, openSteps, refuseOtherCluster } from "./open-steps.ts";
 import { requireOwnRules } from "./own-rules.ts";
 import type { Plan, PlanStep } from "./plan-file.ts";
+import { previewSteps } from "./preview.ts";
 import { reviewPlan, signingKeyOf, signPlan, type Signer } from "./sign.ts";
 
 const RUNBOOK = { runbook: "operate/approvals.md" };
@@ -51,6 +53,8 @@ export interface Approved {
 export interface Approving extends Asking, Pick<ChangeOptions, "without"> {
   /** Opens the client that applies a complete plan. It is absent if the approver has none. */
   readonly connect?: (() => Promise<AppClient>) | undefined;
+  /** True if the approver has just been shown the steps, and the findings of their preview. */
+  readonly isReviewed?: boolean;
 }
 
 /** What the mailboxes know of a plan. `plan` has all valid signatures that still stand. */
@@ -133,7 +137,8 @@ export async function standingOf(asking: Asking, wanted: Plan | string): Promise
 async function apply(plan: Plan, job: Approving, connect: () => Promise<AppClient>): Promise<Approved> {
   const { signal, timeoutMs, without = [], report } = job;
   const onProgress: AdminOptions["onProgress"] = ({ kind, message }) => report(kind, message);
-  const { outcome, blocksAtRisk } = await applyPlan(await connect(), plan, { signal, timeoutMs, without, onProgress });
+  const options = { signal, timeoutMs, without, onProgress };
+  const { outcome, blocksAtRisk } = await applyReviewed(await connect(), plan, options, job.isReviewed === true);
   return {
     ...resultOf(plan, outcome === "begun" ? "applied" : "already-applied"),
     ...(blocksAtRisk && { blocksAtRisk }),
@@ -151,7 +156,9 @@ async function signOpen({ plan, withdrawn, mailboxes: asked }: Standing, job: Ap
     const message = "this key has withdrawn its signature from the plan, and that is final; write a new plan";
     throw new AdminError("CHANGE_WITHDRAWN", "refused", message, RUNBOOK);
   }
-  await requireOwnRules(reviewPlan(epochs, plan), job);
+  const open = reviewPlan(epochs, plan);
+  await requireOwnRules(open, job);
+  if (job.isReviewed !== true && open.some(isUpgrade)) job.report("note", (await previewSteps(open, job)).join("\n"));
   const signed = await signPlan(epochs.file, plan, { key });
   const isComplete = (steps: Plan): boolean => approvalsOfSteps(openSteps(steps, epochs)).complete;
   if (connect !== undefined && isComplete(signed)) {

@@ -1,5 +1,5 @@
 /**
- * Sends the calls `ready` and `status` to the replicas of any configuration, including joining and leaving replicas,
+ * Sends the calls `ready`, `rehearse` and `status` to the replicas of any configuration, including joining and leaving replicas,
  * which ordinary clients do not reach.
  */
 import {
@@ -50,6 +50,8 @@ export interface Asker {
   ask(replica: number, timeouts: Timeouts, preflight?: ClusterChange): Promise<ReadyAnswer>;
   /** Returns the replica's unchecked answer to `status`, or undefined if it gives none. */
   status(replica: number, timeouts: Timeouts): Promise<unknown>;
+  /** Returns the replica's unchecked answer to a preview of new rules, or undefined if it gives none. */
+  rehearse(replica: number, timeouts: Timeouts, preview: ClusterChange): Promise<unknown>;
   close(): Promise<void>;
 }
 
@@ -153,6 +155,7 @@ export async function openAsker(
   return {
     close: () => transport.stop(),
     status: async (replica, timeouts) => (await call(replica, "status", timeouts))?.value,
+    rehearse: async (replica, timeouts, preview) => (await call(replica, "rehearse", timeouts, preview))?.value,
     async ask(replica, timeouts, preflight) {
       const answer = await call(replica, "ready", timeouts, preflight);
       if (answer === undefined) return { replica, problem: transport.peers()[replica]?.problem ?? "no answer" };

@@ -11,10 +11,10 @@ import { AdminError, type ClusterConfig } from "@narses/core";
 import { parseCluster } from "@narses/host";
 import { refuseBadAddresses } from "./addresses.ts";
 import { refuseLockOut } from "./lock-out.ts";
-import { nameOf, type Plan, type PlanStep } from "./plan-file.ts";
-import { approvalsOf, planText, type Approvals } from "./plan-text.ts";
+import { nameOf, type Plan } from "./plan-file.ts";
+import { approvalsOf, planText, type Approvals, type ShownStep } from "./plan-text.ts";
 
-export interface OpenStep extends PlanStep {
+export interface OpenStep extends ShownStep {
   /** The configuration that is in force when this step is ordered. */
   readonly current: ClusterConfig;
   /** "step 2 of 3", or nothing for the only step. */
@@ -37,7 +37,8 @@ export function openSteps(steps: Plan, epochs: Epochs): readonly OpenStep[] {
       const problem = `${nameOf(step)}: another change has begun epoch ${begun.epoch}, so this plan is void; create a new one`;
       throw new AdminError("EPOCH_STALE", "refused", problem, { file: step.file });
     }
-    const open = { ...step, current, title: steps.length === 1 ? "" : `step ${index + 1} of ${steps.length}` };
+    const title = steps.length === 1 ? "" : `step ${index + 1} of ${steps.length}`;
+    const open = { ...step, current, title, isUntied: index > 0 && termsOf(step.change).following === undefined };
     current = step.next;
     return [open];
   });

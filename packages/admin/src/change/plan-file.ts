@@ -3,7 +3,7 @@
  * file travels between the signers, and may be reformatted on the way.
  */
 import { AdminError, fromHex, REPLICAS_MAX, toHex, type ClusterConfig, type Digest } from "@narses/core";
-import { changeTo, termsOf, withExpiry, withPredecessor, type ClusterChange } from "@narses/client";
+import { configDigestOf, planProblem, stepTextsOf, termsOf, type ClusterChange } from "@narses/client";
 import { writeSynced } from "@narses/storage";
 import { parseCluster, trialOf } from "@narses/host";
 import * as z from "zod";
@@ -20,12 +20,17 @@ const heading = {
     .datetime()
     .refine((text) => Date.parse(text) >= 0, "must not be before 1970")
     .optional(),
+  /** The signatures cover it too. */
+  failsTimers: z.literal(true).optional(),
 };
 const step = { next: z.record(z.string(), z.unknown()), signatures: signatureList, trial: signatureList.default([]) };
 /** A plan of one ordinary step has no list of steps. */
-const single = z
-  .strictObject({ ...heading, ...step })
-  .transform(({ clusterId, expires, ...only }) => ({ clusterId, expires, steps: [{ ...only, after: undefined }] }));
+const single = z.strictObject({ ...heading, ...step }).transform(({ clusterId, expires, failsTimers, ...only }) => ({
+  clusterId,
+  expires,
+  failsTimers,
+  steps: [{ ...only, after: undefined }],
+}));
 const several = z.strictObject({
   ...heading,
   steps: z
@@ -48,7 +53,30 @@ export interface PlanStep {
 /** The steps of a reconfiguration, with their signatures. Exchange it only through `writePlan` and `readPlan`. */
 export type Plan = readonly [PlanStep, ...PlanStep[]];
 
+/** Returns the digest of the configuration before each step. */
+const predecessorsOf = (
+  first: string | undefined,
+  route: readonly ClusterConfig[],
+): readonly (string | undefined)[] => [first, ...route.slice(0, -1).map(configDigestOf)];
+
 export const nameOf = ({ file }: PlanStep): string => file ?? "the plan";
+
+/**
+ * Checks that the steps are one plan, and that they show what their signers sign. Every plan passes this check, whether
+ * it comes from a file, a mailbox or a program.
+ * @throws AdminError PLAN_INVALID
+ */
+export function checkPlan(plan: Plan): void {
+  const [first] = plan;
+  const isShown = ({ clusterId, next, preflight }: PlanStep): boolean =>
+    clusterId === first.clusterId && preflight.config === trialOf(next).config;
+  const problem = plan.every(isShown)
+    ? planProblem(plan.map(({ change, next }) => ({ config: change.config, next })))
+    : "it differs from its signed text";
+  if (problem === undefined) return;
+  const message = `${nameOf(first)} is invalid, because ${problem}; create a new plan`;
+  throw new AdminError("PLAN_INVALID", "invalid", message, { file: first.file });
+}
 
 /**
  * Writes a plan to a file that other parties can sign, with a program or with the commands. It replaces the file.
@@ -56,18 +84,23 @@ export const nameOf = ({ file }: PlanStep): string => file ?? "the plan";
  * writePlan("change.json", plan);
  */
 export function writePlan(file: string, steps: Plan): void {
+  checkPlan(steps);
   const written = ({ signatures }: ClusterChange): unknown =>
     signatures.map(({ key, signature }) => ({ key, signature: toHex(signature) }));
   const [{ clusterId, change: first }] = steps;
-  const { expiresAtMs, after } = termsOf(first);
-  const stored = steps.map(({ next: { moved: _moved, ...next }, change, preflight }) => ({
-    after: termsOf(change).after,
+  const { expiresAtMs, after, failsTimers } = termsOf(first);
+  const afters = predecessorsOf(
+    after,
+    steps.map(({ next }) => next),
+  );
+  const stored = steps.map(({ next: { moved: _moved, ...next }, change, preflight }, i) => ({
+    after: afters[i],
     next: { ...next, genesis: undefined },
     signatures: written(change),
     trial: written(preflight),
   }));
   const expires = expiresAtMs === undefined ? undefined : new Date(expiresAtMs).toISOString();
-  const json = { clusterId, expires, ...(after === undefined ? stored[0] : { steps: stored }) };
+  const json = { clusterId, expires, failsTimers, ...(after === undefined ? stored[0] : { steps: stored }) };
   writeSynced(file, `${JSON.stringify(json, undefined, 2)}\n`);
 }
 
@@ -94,13 +127,17 @@ export async function readPlan(file: string): Promise<Plan> {
   if (!parsed.success) throw invalid(z.prettifyError(parsed.error));
   const read = (list: z.infer<typeof signatureList>): ClusterChange["signatures"] =>
     list.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
-  const { clusterId, expires } = parsed.data;
-  const steps = parsed.data.steps.map(({ after, signatures, trial, ...rest }): PlanStep => {
-    // A reconfiguration has no genesis. A stored plan may hold a note there, which does not count.
-    const next = parseCluster({ ...rest.next, genesis: null }, file);
-    const plain = changeTo(next, read(signatures));
-    const unlimited = after === undefined ? plain : withPredecessor(plain, after);
-    const change = expires === undefined ? unlimited : withExpiry(unlimited, Date.parse(expires));
+  const { clusterId, expires, failsTimers, steps: stored } = parsed.data;
+  // A reconfiguration has no genesis. A stored plan may hold a note there, which does not count.
+  const route = stored.map(({ next }) => parseCluster({ ...next, genesis: null }, file));
+  const after = stored[0]?.after;
+  const untied = predecessorsOf(after, route).findIndex((digest, i) => digest !== stored[i]?.after);
+  if (untied >= 0) throw invalid(`step ${untied + 1} is not tied to the step before it`);
+  const expiresAtMs = expires === undefined ? undefined : Date.parse(expires);
+  const texts = stepTextsOf(route, { after, expiresAtMs, failsTimers });
+  const steps = route.map((next, i): PlanStep => {
+    const { signatures = [], trial = [] } = stored[i] ?? {};
+    const change = { config: texts[i] ?? "", signatures: read(signatures) };
     return { clusterId: clusterId as Digest, next, change, preflight: trialOf(next, read(trial)), file };
   });
   return steps as [PlanStep, ...PlanStep[]];

@@ -3,16 +3,19 @@ import {
   clientsChoiceOf,
   PARAMETER_DEFAULTS,
   quorums,
+  WITHOUT_VERSION_3,
   type ClusterConfig,
   type Parameters,
   type ReplicaInfo,
 } from "@narses/core";
-import { approversOf, signersOf } from "@narses/client";
+import { approversOf, signersOf, termsOf } from "@narses/client";
 import { keysThatCount } from "@narses/host";
 import { visible } from "../text.ts";
 import { statedWarnings } from "../upgrade/warnings.ts";
 import { expiryText } from "./expiry.ts";
 import type { PlanStep } from "./plan-file.ts";
+
+const USUAL_LIFETIME_MS = 31 * 86_400_000;
 
 /** An address is the only free text of a plan, and another party has written it. */
 const addressesOf = ({ addresses }: ReplicaInfo): string => visible(addresses.join(", "));
@@ -95,6 +98,22 @@ function cautionLines(current: ClusterConfig, next: ClusterConfig): readonly str
   ];
 }
 
+export interface ShownStep extends PlanStep {
+  /** True for a later step that the replicas do not tie to its plan's earlier one. */
+  readonly isUntied?: boolean;
+}
+
+/** Names the unusual terms of a step. */
+function termLines({ change, isUntied = false }: ShownStep): readonly string[] {
+  const { failsTimers, expiresAtMs = Infinity } = termsOf(change);
+  const isLasting = expiresAtMs > Date.now() + USUAL_LIFETIME_MS;
+  return [
+    ...(failsTimers === true ? ["warning: pending timers that the new rules refuse are meant to fail"] : []),
+    ...(isLasting ? ["warning: your signature can be used for more than 31 days, unless you withdraw it"] : []),
+    ...(isUntied ? [`warning: under this cluster's old rules, ${WITHOUT_VERSION_3}`] : []),
+  ];
+}
+
 /** Describes how many crashed and Byzantine replicas the cluster tolerates. */
 function toleranceText({ replicas: { length: n }, f }: ClusterConfig): string {
   const { strong } = quorums(n, f);
@@ -139,17 +158,19 @@ export const changeLines = (current: ClusterConfig, next: ClusterConfig): readon
 export const newAdminsText = (missing: number): string =>
   `${missing} more of the new administrators must sign, to prove that they hold their keys`;
 
-export function planText(current: ClusterConfig, step: PlanStep): string {
+export function planText(current: ClusterConfig, step: ShownStep): string {
   const { next } = step;
   const { have, needed, newcomers, successors } = approvalsOf(current, step);
   const lines = [
     ...changeLines(current, next),
     ...cautionLines(current, next),
+    ...termLines(step),
     ...statedWarnings({ current, next }).map((warning) => `warning: ${warning}`),
   ];
   return [
     `epoch ${current.epoch} → ${next.epoch}`,
-    ...(lines.length === 0 ? ["  nothing changes"] : lines.map((line) => `  ${line}`)),
+    ...(changeLines(current, next).length === 0 ? ["  nothing changes"] : []),
+    ...lines.map((line) => `  ${line}`),
     `  before  ${toleranceText(current)}`,
     `  after   ${toleranceText(next)}`,
     `  expires ${expiryText(step)}`,

@@ -1,5 +1,5 @@
 /** Plans the steps that lead to a goal. */
-import { configDigestOf, configTextOf, withExpiry, withPredecessor, type AppClient, type Epochs } from "@narses/client";
+import { configDigestOf, configTextOf, stepTextsOf, type AppClient, type Epochs } from "@narses/client";
 import { invalidOption, type ClusterConfig, type Notice } from "@narses/core";
 import { parseCluster, trialOf } from "@narses/host";
 import { bringsReplica, noticesOf } from "../cluster/notices.ts";
@@ -25,19 +25,22 @@ function stepsAlong(
   { clusterId, current: { cluster } }: Epochs,
   route: readonly ClusterConfig[],
   lifetime: number | "never",
+  failsTimers: boolean | undefined,
 ): Plan {
   const namesPredecessors = route.length > 1 || (cluster.replicas.length === 1 && route[0]?.replicas.length === 2);
-  const nowMs = Date.now();
+  const after = namesPredecessors ? configDigestOf(cluster) : undefined;
+  const expiresAtMs = lifetime === "never" ? undefined : Date.now() + lifetime;
+  const texts = stepTextsOf(route, { after, expiresAtMs, failsTimers });
   return route.map((next, index): PlanStep => {
-    const plain = { config: configTextOf(next), signatures: [] };
-    const unlimited = namesPredecessors ? withPredecessor(plain, configDigestOf(route[index - 1] ?? cluster)) : plain;
-    const change = lifetime === "never" ? unlimited : withExpiry(unlimited, nowMs + lifetime);
+    const change = { config: texts[index] ?? "", signatures: [] };
     return { clusterId, next, change, preflight: trialOf(next) };
   }) as [PlanStep, ...PlanStep[]];
 }
 
 interface PlanOptions extends ChangeOptions, LeavingOptions {
   readonly lifetimeMs?: number | "never" | undefined;
+  /** Lets the plan be applied although its rules refuse pending timers. Every signer is shown this. */
+  readonly failTimers?: boolean | undefined;
 }
 
 interface Planned {
@@ -60,7 +63,7 @@ interface Planned {
  * const { plan } = await planChange(client, { upgrade: true });
  */
 export async function planChange(client: AppClient, goal: Goal, options: PlanOptions = {}): Promise<Planned> {
-  const { signal, report } = taskOf(options, ["lifetimeMs", "rightsOf", "hasParties"]);
+  const { signal, report } = taskOf(options, ["lifetimeMs", "failTimers", "rightsOf", "hasParties"]);
   refuseUnknown(goal, GOAL_FIELDS);
   const { without = [], lifetimeMs = DEFAULT_LIFETIME_MS } = options;
   if (lifetimeMs !== "never" && !(Number.isSafeInteger(lifetimeMs) && lifetimeMs > 0))
@@ -75,7 +78,7 @@ export async function planChange(client: AppClient, goal: Goal, options: PlanOpt
   const last = nextConfig(cluster, whole);
   parseCluster(JSON.parse(configTextOf(last)), "the next configuration");
   const route = routeTo(cluster, last, checkQuorum(reports, cluster, cluster, without).missing);
-  const plan = stepsAlong(epochs, route, lifetimeMs);
+  const plan = stepsAlong(epochs, route, lifetimeMs, options.failTimers);
   const steps = openSteps(plan, epochs);
   refuseInvalidSteps(epochs, steps);
   requireAccessChoice(cluster, last, goal);

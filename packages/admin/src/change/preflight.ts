@@ -10,6 +10,7 @@ import { AdminError, toHex } from "@narses/core";
 import * as z from "zod";
 import { plural, seconds } from "../text.ts";
 import { openAsker, displayText, type Asker, type ReadyAnswer } from "./ask-ready.ts";
+import { refuseFailingTimers, timersText } from "./failing-timers.ts";
 import { versionInForce, objections, dryRunObjections } from "./objections.ts";
 import type { PlanStep } from "./plan-file.ts";
 import type { Task } from "../options.ts";
@@ -28,8 +29,8 @@ const POLL_MS = 200;
 /** The extra time for a preflight answer, because a replica dials its peers before it answers. */
 const DIALLING_MS = 10_000;
 
-const timed = z.object({ seq: z.int(), ms: z.number() });
-const dryRunOutcome: z.ZodType<Rehearsal | null> = z.union([
+const timed = z.object({ seq: z.int().optional(), ms: z.number() });
+export const dryRunOutcome: z.ZodType<Rehearsal | null> = z.union([
   z.null(),
   timed.extend({
     digest: displayText,
@@ -57,7 +58,7 @@ function refuse(found: readonly string[]): void {
  * @throws AdminError NOT_READY, naming each replica that is not ready and the reason.
  */
 export async function runPreflight(
-  { next, preflight }: PlanStep,
+  { next, change, preflight }: PlanStep,
   options: PreflightOptions,
 ): Promise<readonly string[]> {
   const { client, members, without, timeoutMs, signal } = options;
@@ -103,7 +104,7 @@ export async function runPreflight(
           (ready?.learning === undefined ? "" : `, and can reach them; ${ready.learning.detail}`),
       ),
     ...((next.appVersion ?? 1) > versionInForce(answers) || beginsToDecide || switchesParties
-      ? [await dryRunUpgrade({ next, preflight }, options)]
+      ? [await dryRunUpgrade({ next, change, preflight }, options)]
       : []),
   ];
 }
@@ -166,7 +167,7 @@ function checkReaders(
 
 /** Has every member run `upgrade` after the same block without keeping its writes, and compares the outcomes. */
 async function dryRunUpgrade(
-  { next, preflight }: Pick<PlanStep, "next" | "preflight">,
+  { next, change, preflight }: Pick<PlanStep, "next" | "change" | "preflight">,
   { client, members, timeoutMs, signal, report }: PreflightOptions,
 ): Promise<string> {
   const cue = `rehearsal ${randomUUID()}`;
@@ -203,13 +204,11 @@ async function dryRunUpgrade(
   );
   const done = [...outcomes.values()].filter((outcome) => typeof outcome !== "string" && "digest" in outcome);
   checkReaders(outcomes, next.parameters.admitsByParty === true, { client, report });
-  const refused = done.find(({ refusedTimers }) => refusedTimers !== undefined)?.refusedTimers;
-  if (refused !== undefined)
-    report(
-      "warning",
-      `the new schema refuses ${plural(refused.count, "pending timer")}, first ${refused.first}. ` +
-        "Such a timer fails when it fires, so let the new version accept its operation",
-    );
+  const [refused, ...others] = done.flatMap(({ refusedTimers }) => refusedTimers ?? []);
+  if (refused !== undefined) {
+    if (others.length >= client.epochs.current.cluster.f) refuseFailingTimers({ change }, refused);
+    report("warning", timersText(refused));
+  }
   const took =
     `${plural(done[0]?.writes ?? 0, "key")} written in ${seconds(Math.max(...done.map(({ ms }) => ms)))}; ` +
     "the cluster will pause for that long";

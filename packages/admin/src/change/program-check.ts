@@ -1,10 +1,12 @@
 /** Refuses a step that the program of a replica could not follow. */
+import { termsOf, type ClusterChange } from "@narses/client";
 import { AdminError, isAfter, RELEASE, SWITCHES, VERSION, type ClusterConfig } from "@narses/core";
 import type { ReplicaReport, ReplicaState } from "../cluster/replica-report.ts";
 
 interface Step {
   readonly current: ClusterConfig;
   readonly next: ClusterConfig;
+  readonly change?: ClusterChange;
 }
 
 interface Requirement {
@@ -23,6 +25,11 @@ const REQUIREMENTS: readonly Requirement[] = [
     isNeededBy: changesSwitch,
     isMetBy: ({ release }) => !isAfter(VERSION, release),
     program: `a release before ${RELEASE}, and this plan changes how replicas behave`,
+  },
+  {
+    isNeededBy: ({ change }) => change !== undefined && termsOf(change).failsTimers === true,
+    isMetBy: ({ release }) => !isAfter("0.8", release),
+    program: "a release before 0.8, which cannot read a plan with --fail-timers",
   },
   {
     isNeededBy: ({ next }) => next.reads === "application" && next.parameters.admitsByParty !== true,

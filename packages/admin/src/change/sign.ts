@@ -1,12 +1,11 @@
 /** Reviews and signs a plan. No replica is asked, so an administrator can sign offline. */
-import { configTextOf, Epochs, signChange, termsOf, type AsyncSigningKey } from "@narses/client";
+import { Epochs, signChange, type AsyncSigningKey } from "@narses/client";
 import { AdminError, invalidOption, toHex, type ClusterConfig, type SigningKey } from "@narses/core";
-import { trialOf } from "@narses/host";
 import { loadKey } from "../keys.ts";
 import { refuseExpired } from "./expiry.ts";
 import { withFate } from "./fate.ts";
 import { openSteps, refuseInvalidSteps, refuseOtherCluster, stepsText, type OpenStep } from "./open-steps.ts";
-import { nameOf, type Plan, type PlanStep } from "./plan-file.ts";
+import { checkPlan, nameOf, type Plan, type PlanStep } from "./plan-file.ts";
 import { countsFor } from "./plan-text.ts";
 
 export interface Signer {
@@ -24,16 +23,7 @@ export function signingKeyOf({ key, passphrase }: Signer): SigningKey | AsyncSig
 export function reviewPlan(epochs: Epochs, plan: Plan): readonly OpenStep[] {
   const [first] = plan;
   refuseOtherCluster(plan, epochs);
-  // The signer is shown `next`, but signs the two texts. A plan that did not come from `readPlan` could separate them.
-  for (const { clusterId, next, change, preflight } of plan) {
-    const isShown = termsOf(change).config === configTextOf(next) && preflight.config === trialOf(next).config;
-    if (!isShown || clusterId !== first.clusterId)
-      throw new AdminError(
-        "PLAN_INVALID",
-        "invalid",
-        `${nameOf(first)} differs from its signed text; create a new plan`,
-      );
-  }
+  checkPlan(plan);
   try {
     const open = openSteps(plan, epochs);
     if (open.length === 0)

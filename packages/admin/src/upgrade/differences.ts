@@ -11,6 +11,7 @@ import {
   SWITCHES,
   todaysSwitches,
   WINDOW,
+  WITHOUT_VERSION_3,
   type ClusterConfig,
   type Parameters,
   type Switch,
@@ -44,6 +45,7 @@ export function historyOf(epochs: Epochs): History {
 /** A file omits a switch that is off, so only an earlier epoch can show that somebody has chosen that. */
 function kindOf(history: History, { name, isFixedAtCreation }: Switch): Difference["kind"] {
   if (isFixedAtCreation === true) return "fixed";
+  if (name === "executionVersion") return "missing";
   return history.some(({ parameters }) => isSwitchedOn(parameters, name)) ? "chosen" : "missing";
 }
 
@@ -94,7 +96,9 @@ export function differencesOf(history: History, application: ApplicationDefaults
 /** Describes a value that differs from that of a new cluster, with its consequence. */
 export function departureText({ name, value, today }: Omit<Difference, "kind">): string {
   if (name === "appVersion") return `the application's rules are older than version ${String(today)}`;
-  const without = SWITCHES.find((row) => row.name === name && row.absent === value)?.without;
+  const isVersion2 = name === "executionVersion" && value === 2;
+  const row = SWITCHES.find((each) => each.name === name && each.absent === value);
+  const without = isVersion2 ? WITHOUT_VERSION_3 : row?.without;
   return `${name}=${String(value)} instead of ${String(today)}${without === undefined ? "" : `, so ${without}`}`;
 }
 

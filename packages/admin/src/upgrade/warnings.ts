@@ -2,7 +2,14 @@
  * Names what stops working when a step turns on switches or new rules. A plan file holds no warnings. Each signer's
  * program derives them, so the planner cannot leave one out.
  */
-import { isSwitchedOn, PAGE_SPLIT_BYTES_MAX, SWITCHES, type ClusterConfig, type SwitchName } from "@narses/core";
+import {
+  behavioursOf,
+  isSwitchedOn,
+  PAGE_SPLIT_BYTES_MAX,
+  SWITCHES,
+  type ClusterConfig,
+  type SwitchName,
+} from "@narses/core";
 import { shortagesOf } from "../change/room-check.ts";
 import { noticesOf } from "../cluster/notices.ts";
 import type { ReplicaReport } from "../cluster/replica-report.ts";
@@ -18,7 +25,11 @@ const turnsOn = ({ current, next }: Step, name: SwitchName): boolean =>
 
 const raisesRules = ({ current, next }: Step): boolean => (next.appVersion ?? 1) > (current.appVersion ?? 1);
 
-export const isUpgrade = (step: Step): boolean => raisesRules(step) || SWITCHES.some(({ name }) => turnsOn(step, name));
+const beginsVersion3 = ({ current, next }: Step): boolean =>
+  behavioursOf(next.parameters).chainsSteps && !behavioursOf(current.parameters).chainsSteps;
+
+export const isUpgrade = (step: Step): boolean =>
+  raisesRules(step) || beginsVersion3(step) || SWITCHES.some(({ name }) => turnsOn(step, name));
 
 const PARTY_WARNINGS: readonly string[] = [
   "a key for which partyOf names no party can no longer submit, ask or read, even if it was listed. That includes " +
@@ -29,6 +40,8 @@ const PARTY_WARNINGS: readonly string[] = [
 function* stated(step: Step): Generator<string> {
   const { current, next } = step;
   if (turnsOn(step, "admitsByParty")) yield* PARTY_WARNINGS;
+  if (beginsVersion3(step))
+    yield "clients, pages, gateways and mirrors of release 0.7 cannot read the new epoch, so upgrade all of them first";
   if (raisesRules(step))
     yield `mirrors and gateways that execute the state machine stop unless they have version ${next.appVersion}, ` +
       "and the cluster cannot return to older rules";

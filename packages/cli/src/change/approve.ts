@@ -7,6 +7,7 @@ import {
   approveFrom,
   idOf,
   openSteps,
+  previewSteps,
   reviewPlan,
   standingOf,
   taskOf,
@@ -77,16 +78,18 @@ export async function approve(
   const key = await keyOf(flags);
   const epochs = await currentEpochs(flags, signal, new Epochs(await clusterOf(flags)));
   const { without, ...options } = adminOptions(context, flags);
-  const asking = { ...taskOf(options, []), epochs, key };
+  const asking = { ...taskOf(options, []), epochs, key, without };
   const standing: Standing = await standingOf(asking, wanted);
   const { plan, rivals } = standing;
   const isOpen = fateOf(epochs, plan).state === "open";
   if (isOpen) {
     const open = reviewPlan(epochs, plan);
-    const { text, warnings } = await reviewText(context, epochs, open, flags, product);
+    const { text: steps, warnings } = await reviewText(context, epochs, open, flags, product);
+    const checks = await previewSteps(open, asking);
+    const text = [steps, ...checks].join("\n");
     if (flags.dryRun === true) {
       const { next } = plan.at(-1) ?? plan[0];
-      const value = { outcome: "reviewed", id: idOf(plan), ...approvalsOfSteps(open), next, rivals, warnings };
+      const value = { outcome: "reviewed", id: idOf(plan), ...approvalsOfSteps(open), next, rivals, warnings, checks };
       output.result(value, [text, ...rivalLines(rivals), "nothing was signed"].join("\n"));
       return undefined;
     }
@@ -101,7 +104,7 @@ export async function approve(
     return connection.client as AppClient;
   };
   try {
-    const approved = await approveFrom(standing, { ...asking, without, connect: submitter && connect });
+    const approved = await approveFrom(standing, { ...asking, isReviewed: isOpen, connect: submitter && connect });
     output.result(approved, outcomeText(approved, product, signerOptions(configurations)));
   } finally {
     await connection?.close();

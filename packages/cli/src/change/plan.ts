@@ -38,6 +38,7 @@ export interface PlanningFlags extends Omit<Goal, "admins" | "app" | "leaving">,
   readonly set?: readonly string[];
   readonly admins?: string;
   readonly expires?: number | "never";
+  readonly failTimers?: boolean;
 }
 
 /** Reads the signed file of `member new`, or the plain entry that `cluster member` writes. */
@@ -119,6 +120,7 @@ export async function plan(
     const { warnings = [], ...made } = await planChange(client, goal, {
       ...adminOptions(context, flags),
       lifetimeMs: flags.expires,
+      failTimers: flags.failTimers,
       // Only the home of a party has both files.
       hasParties: ["member.json", "admin.key"].every((own) => existsSync(join(dirname(clusterPath(flags)), own))),
       rightsOf: rightsOf && ((party) => asSigner((signing) => rightsOf(clientKeysOf(party), signing))),

@@ -11,16 +11,19 @@ import {
   noticeLines,
   observedWarnings,
   openSteps,
+  previewSteps,
   readMerged,
   readPlan,
   refuseOtherCluster,
   reviewPlan,
   signPlan,
   statedWarnings,
+  taskOf,
   writePlan,
   type OpenStep,
   type Plan,
 } from "@narses/admin";
+import { adminOptions } from "../administration.ts";
 import { openConnection, type Connection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import type { ClientFlags } from "../options.ts";
@@ -142,6 +145,12 @@ export async function sign(
   const open = openSteps(steps, epochs);
   const goal = (steps.at(-1) ?? steps[0]).next;
   const { text, warnings } = await reviewText(context, epochs, open, flags, product);
+  // Other plans are signed without the network.
+  if (open.some(isUpgrade) && (flags.home ?? flags.key) !== undefined) {
+    const { without, ...options } = adminOptions(context, flags);
+    const asking = { ...taskOf(options, []), epochs, key: await keyOf(flags), without };
+    context.output.note((await previewSteps(open, asking)).join("\n"));
+  }
   if (flags.dryRun === true) {
     const value = { file, ...approvalsOfSteps(open), next: goal, ...(warnings.length > 0 && { warnings }) };
     context.output.result(value, `${text}\nnothing was signed`);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Epochs } from "@narses/client";
 import { clientsChoiceOf, type ClusterConfig, type SigningKey } from "@narses/core";
 import { loadHomeFiles } from "@narses/host";
-import { fetchPlan, withdrawSignature } from "@narses/admin";
+import { fetchPlan, plural, withdrawSignature } from "@narses/admin";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import { argument, type Args, type CommandContext } from "../context.ts";
@@ -24,7 +24,7 @@ export async function clusterOf(flags: WithdrawFlags): Promise<ClusterConfig> {
 }
 
 function outlookText(file: string, remaining: number, needed: number): string {
-  const count = `${file} has ${remaining} signatures left, and needs ${needed}`;
+  const count = `${file} has ${plural(remaining, "signature")} left, and needs ${needed}`;
   if (remaining < needed) return `${count}: it cannot be applied unless others sign it`;
   return `${count}: it CAN STILL BE APPLIED until ${remaining - needed + 1} more of its signers withdraw`;
 }

@@ -235,7 +235,9 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
       lifetimeOption,
     );
   if (product.loadApp === undefined)
-    planning.option("--app <DIR>", "switch to the newest rules file in this folder, and approve its hash");
+    planning
+      .option("--app <DIR>", "switch to the newest rules file in this folder, and approve its hash")
+      .option("--fail-timers", "switch although the new rules refuse pending timers, which then fail");
   runner.run(
     examples(
       planning,

@@ -28,6 +28,8 @@ interface Executing {
   readonly datesAttempts: boolean;
   /** The record of an idempotency key names its signer, and counts against that signer's limit. */
   readonly countsIdempotencyKeys: boolean;
+  /** The state names the step of a plan that has begun the epoch, and the signers who had withdrawn from it. */
+  readonly chainsSteps: boolean;
 }
 
 /** These decide what a replica signs. They must be the same on all replicas, or one is left alone in a view. */
@@ -55,6 +57,7 @@ export function behavioursOf({ executionVersion = 1, eventsOnce = false, idempot
     refusesPlainly: hasVersion2,
     datesAttempts: hasVersion2,
     countsIdempotencyKeys: hasVersion2,
+    chainsSteps: executionVersion >= 3,
     takesPriorityRequests: hasVersion2,
     checksBundlesOfBatches: hasVersion2,
     limitsPipeline: hasVersion2,

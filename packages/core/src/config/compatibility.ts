@@ -2,7 +2,8 @@
  * Says which programs can read a configuration. A client skips the parameters that it does not know, and they still
  * count for the cluster id. Every release must therefore keep these rules:
  * - A parameter that changes the meaning of a receipt or a quorum has a name that begins with "critical".
- * - Any other new parameter is a number, a boolean or a text. A released parameter never gets further values.
+ * - Any other new parameter is a number, a boolean or a text. A released parameter never gets further values,
+ *   except `executionVersion`. A new value of it stops older clients.
  * - A new field outside `parameters` stops older clients, as a critical parameter does.
  */
 import type { ClusterConfig } from "./config.ts";

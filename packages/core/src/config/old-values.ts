@@ -4,7 +4,7 @@
  */
 import { NarsesError } from "../errors/errors.ts";
 import type { Parameters } from "./parameters.ts";
-import { isSwitchedOn, SWITCHES, type SwitchName } from "./switches.ts";
+import { EXECUTION_VERSION, isSwitchedOn, SWITCHES, WITHOUT_VERSION_3, type SwitchName } from "./switches.ts";
 
 /** The other switches are choices, or have no effect. */
 export const REQUIRED_SWITCHES: readonly SwitchName[] = [
@@ -29,4 +29,10 @@ export function refuseOldValues(parameters: Parameters, before?: Parameters): vo
       { field: `parameters.${name}` },
     );
   }
+  if (before === undefined && parameters.executionVersion === 2)
+    throw new NarsesError(
+      "CONFIG_INVALID",
+      `executionVersion=2 is an old rule that no cluster can choose, because ${WITHOUT_VERSION_3}; a new cluster has ${EXECUTION_VERSION}`,
+      { field: "parameters.executionVersion" },
+    );
 }

@@ -3,7 +3,7 @@ import { IF_NEWER, invalid, range } from "./config-invalid.ts";
 import { traitsOf, type EngineName } from "./engines.ts";
 import { logWindowMax, PAGE_SPLIT_BYTES_MAX, STATE_BITS_MAX } from "../protocol/message-limits.ts";
 import type { Quorums } from "../protocol/quorum.ts";
-import { SWITCHES, type SwitchName } from "./switches.ts";
+import { EXECUTION_VERSION, SWITCHES, type SwitchName } from "./switches.ts";
 
 /**
  * The protocol parameters. A tick lasts `TICK_MS` milliseconds. Every bound is enforced, and the manual lists them
@@ -159,14 +159,14 @@ export interface Parameters {
    */
   readonly pageLog?: boolean;
   /**
-   * The version of the way in which Narses executes blocks. New clusters have version 2. It gives every large request
-   * that fails its schema the same result, and the replicas compare their block hashes as they go. A primary can then
-   * neither keep deferring an operation, nor hold a signed one back until its idempotency key has expired.
+   * The version of the way in which Narses executes blocks. New clusters have version 3. Since version 2, every large
+   * request that fails its schema gets the same result. A primary can neither keep deferring an operation, nor hold a
+   * signed one back until its idempotency key has expired. Version 3 ties each step of a plan to the one before it.
    */
   readonly executionVersion?: number;
   /**
    * The most idempotency keys that the cluster remembers for one signing key, at least 100. An operation with a further
-   * key is not executed. With 0, there is no bound. It needs `executionVersion` 2.
+   * key is not executed. With 0, there is no bound. It needs `executionVersion` 2 or later.
    */
   readonly idempotencyKeysMax?: number;
   /**
@@ -322,10 +322,12 @@ export function checkParameters(p: Parameters): void {
   if (p.workMax !== undefined && p.workMax !== 0) range("parameters.workMax", p.workMax, 10_000, 2 ** 40);
   if (p.idempotencyMs !== undefined && p.idempotencyMs !== 0)
     range("parameters.idempotencyMs", p.idempotencyMs, 1_000, 2 ** 40);
-  if (p.executionVersion !== undefined) range("parameters.executionVersion", p.executionVersion, 1, 2, `; ${IF_NEWER}`);
+  if (p.executionVersion !== undefined)
+    range("parameters.executionVersion", p.executionVersion, 1, EXECUTION_VERSION, `; ${IF_NEWER}`);
   if (p.idempotencyKeysMax !== undefined && p.idempotencyKeysMax !== 0) {
     range("parameters.idempotencyKeysMax", p.idempotencyKeysMax, 100, 2 ** 40, " (or 0, for no bound)");
-    if (p.executionVersion !== 2) throw invalid("parameters.idempotencyKeysMax", "needs parameters.executionVersion 2");
+    if ((p.executionVersion ?? 1) < 2)
+      throw invalid("parameters.idempotencyKeysMax", "needs parameters.executionVersion 2 or later");
   }
   // Heartbeats are at most `statusIntervalTicks` apart, and one must be answered before the previous lease ends.
   const { leaseTicks = 0 } = p;

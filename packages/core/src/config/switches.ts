@@ -35,6 +35,11 @@ export interface Switch {
   readonly isFixedAtCreation?: boolean;
 }
 
+/** The `executionVersion` of a new cluster, which is the latest. */
+export const EXECUTION_VERSION = 3;
+/** Tells operators what happens in a cluster with the previous one. */
+export const WITHOUT_VERSION_3 = "a withdrawn signature can count again for a later step of its plan";
+
 const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
   orderedKeys: {
     absent: false,
@@ -70,7 +75,7 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
   pageLog: { absent: false, current: true },
   executionVersion: {
     absent: 1,
-    current: 2,
+    current: EXECUTION_VERSION,
     without: "a long invalid request can fork the replicas, and a primary can starve a client",
   },
   idempotencyKeysMax: { absent: 0 },

@@ -47,6 +47,7 @@ export const ERROR_CODES = [
   "CHANGE_UNSIGNED", // the plan lacks a signature
   "CHANGE_EXPIRED", // the plan has expired
   "CHANGE_PENDING", // another reconfiguration is decided and has not taken effect yet
+  "CHANGE_VOID", // a later step of a plan cannot follow, because another plan has begun the current epoch
   "CHANGE_WITHDRAWN", // too many signers have withdrawn from the plan
   "WITHDRAWALS_FULL", // the cluster stores no further withdrawal of this signer in this epoch
   "EPOCH_STALE", // the plan is not for the next epoch

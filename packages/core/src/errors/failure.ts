@@ -99,6 +99,7 @@ const EXIT_OF_CODE: Readonly<Record<NarsesError["code"], Exit>> = {
   CHANGE_UNSIGNED: EXIT.refused,
   CHANGE_EXPIRED: EXIT.refused,
   CHANGE_PENDING: EXIT.refused,
+  CHANGE_VOID: EXIT.refused,
   CHANGE_WITHDRAWN: EXIT.refused,
   WITHDRAWALS_FULL: EXIT.refused,
   EPOCH_STALE: EXIT.setup,

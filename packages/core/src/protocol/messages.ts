@@ -53,7 +53,7 @@ export interface Bundle {
   readonly fifo: boolean;
   /**
    * If true, the bundle is a priority request. It has a whole budget of work to itself, so its first operation is never
-   * deferred. A batch holds at most one such bundle. Only a PBFT cluster with `executionVersion` 2 accepts it.
+   * deferred. A batch holds at most one such bundle. Only a PBFT cluster with `executionVersion` 2 or later accepts it.
    */
   readonly claimsTurn?: boolean;
   /** The number of operations, at least one. */

@@ -42,7 +42,7 @@ test("a new cluster gets these switches, and only PBFT has a view change", () =>
     workMax: 250_000,
     idempotencyMs: 604_800_000,
     pageLog: true,
-    executionVersion: 2,
+    executionVersion: 3,
     pageSplitBytes: 8_192,
   };
   expect(todaysSwitches()).toEqual({ ...common, compactViewChange: true });

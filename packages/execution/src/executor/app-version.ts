@@ -142,6 +142,8 @@ export interface Rehearsing extends Pick<Upgrading, "app" | "ordered"> {
   readonly hasher: Hasher;
   /** Present if the application will decide who reads. */
   readonly readers?: KnownReaders | undefined;
+  /** With true, only the timers are checked. Nothing bounds the time of `upgrade`. */
+  readonly skipsUpgrade?: boolean;
 }
 
 /**
@@ -174,7 +176,7 @@ function rehearse(parts: Rehearsing, wanted: number, appHash: string | undefined
     // A file that the parties have not approved must not run, even in a dry run.
     if (appHash !== undefined) checkRulesFile(app, { appVersion: wanted, appHash });
     for (const to of stepsFrom(appVersionIn(state), { appVersion: wanted, appHash })) {
-      const failure = upgraded(parts, writes, to);
+      const failure = parts.skipsUpgrade === true ? undefined : upgraded(parts, writes, to);
       if (failure !== undefined) return { failure };
     }
   } catch (error) {

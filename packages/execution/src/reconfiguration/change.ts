@@ -4,6 +4,7 @@
  * slot.
  */
 import {
+  behavioursOf,
   primaryOf,
   seqNum,
   SWITCHES,
@@ -34,7 +35,15 @@ import {
 import { encodeResult, epochKey, restrictedEpochKey } from "@narses/wire";
 import * as z from "zod";
 import { WITHDRAWALS_MAX } from "../limits.ts";
-import { forgetWithdrawals, hasWithdrawn, recordWithdrawal, type ChangeState } from "./withdrawals.ts";
+import {
+  forgetWithdrawals,
+  hasWithdrawn,
+  isVoid,
+  LAST_STEP_KEY,
+  recordStep,
+  recordWithdrawal,
+  type ChangeState,
+} from "./withdrawals.ts";
 
 /** The facts about the current epoch that a reconfiguration is validated against. */
 export interface CurrentEpoch {
@@ -82,8 +91,7 @@ function firstViewAfter({ cluster, start }: CurrentEpoch, { replicas }: ClusterC
 }
 
 /**
- * What release 0.2 answers to a change with an expiry or a predecessor, a withdrawal, or a configuration with a
- * newer setting.
+ * What older releases answer to a change with terms, a withdrawal, or a configuration with a newer setting.
  * Anybody may submit such a text, so it keeps this result unless approvers have signed it. Otherwise a stranger could
  * make old and new replicas diverge during an upgrade, or could have left a block that this program replays to
  * another hash.
@@ -94,10 +102,12 @@ const notUnderstood = (): Uint8Array => rejected("CHANGE_INVALID", "the next con
 const FIRST_SWITCHES: readonly SwitchName[] = ["orderedKeys", "leaseTicks"];
 const NEWER_PARAMETERS = SWITCHES.map(({ name }) => name).filter((name) => !FIRST_SWITCHES.includes(name));
 
-/** Returns whether the change names a setting that release 0.2 does not know and that the cluster does not use yet. */
+/** Returns whether the change names a setting that an older release lacks, and that the cluster does not use yet. */
 function addsNewerSetting({ config }: ClusterChange, cluster: ClusterConfig): boolean {
   try {
-    const next = JSON.parse(config) as { readonly parameters?: object };
+    const next = JSON.parse(config) as { readonly parameters?: { readonly executionVersion?: number } };
+    // Release 0.7 knows the versions up to 2.
+    if ((next.parameters?.executionVersion ?? 1) > Math.max(2, cluster.parameters.executionVersion ?? 1)) return true;
     if (cluster.reads === undefined && Object.hasOwn(next, "reads")) return true;
     if (cluster.appHash === undefined && Object.hasOwn(next, "appHash")) return true;
     // A configuration leaves out a later parameter that has its default.
@@ -155,9 +165,8 @@ export function runChange(
     return signer === undefined ? notUnderstood() : runWithdrawal(state, signer, withdrawal, cluster, nowMs);
   }
   const hasTerms = termsOf(change.data).config !== change.data.config;
-  const isNewToRelease02 = hasTerms || addsNewerSetting(change.data, cluster);
-  if (isNewToRelease02 && approversWhoSigned(current, change.data).length < approversOf(cluster).needed)
-    return notUnderstood();
+  const isNew = hasTerms || addsNewerSetting(change.data, cluster);
+  if (isNew && approversWhoSigned(current, change.data).length < approversOf(cluster).needed) return notUnderstood();
   const id = changeIdOf(change.data);
   const judged = judgeChange(
     {
@@ -166,6 +175,7 @@ export function runChange(
       nowMs,
       isRetired: (key) => state.get(retiredKey(key)) !== undefined,
       hasWithdrawn: (key) => hasWithdrawn(state, key, id),
+      isVoid: isVoid(state, id),
     },
     change.data,
   );
@@ -180,9 +190,11 @@ export function runChange(
     .map(retiredKey);
   // A client may have filled the pages of these records, which must not keep the cluster from splitting pages.
   const { pageSplitBytes = 0 } = next.parameters;
-  if (pageSplitBytes > 0)
-    state.splitPages?.(pageSplitBytes, [...retired, epochKey(next.epoch), restrictedEpochKey(next.epoch)]);
+  const { chainsSteps } = behavioursOf(next.parameters);
+  const records = [...retired, epochKey(next.epoch), restrictedEpochKey(next.epoch)];
+  if (pageSplitBytes > 0) state.splitPages?.(pageSplitBytes, chainsSteps ? [...records, LAST_STEP_KEY] : records);
   for (const key of retired) state.put(key, HELD);
+  if (chainsSteps) recordStep(state, change.data, cluster);
   forgetWithdrawals(state, cluster);
   const record = encodeNextEpoch({ from, firstView: firstViewAfter(current, next), config: next });
   state.put(epochKey(next.epoch), record);

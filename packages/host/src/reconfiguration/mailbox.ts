@@ -30,6 +30,8 @@ export interface MailboxParts {
   /** Returns whether a reconfiguration is decided, so that this epoch ends. */
   readonly isEnding: () => boolean;
   readonly hasWithdrawn: (key: string, change: ChangeId) => boolean;
+  /** Returns whether a later step cannot follow, because another plan has begun this epoch. */
+  readonly isVoid: (change: ChangeId) => boolean;
 }
 
 /** What a mailbox tells a caller. Only `steps` can be verified. */
@@ -154,7 +156,7 @@ export class Mailbox {
 
   #orderable({ open, steps }: Entry): ReadStep | undefined {
     const isLive = open !== undefined && this.#parts.wallMs() <= (open.change.expiresAtMs ?? Infinity);
-    return isLive ? steps[open.step] : undefined;
+    return isLive && !this.#parts.isVoid(open.change) ? steps[open.step] : undefined;
   }
 
   #withdrawnFrom({ open }: Entry): readonly string[] {

@@ -4,6 +4,7 @@ import {
   approversOf,
   configDigestOf,
   parseClusterFile,
+  planProblem,
   signersOf,
   termsOf,
   type ClusterChange,
@@ -38,7 +39,7 @@ export function keysThatCount(current: ClusterConfig, next: ClusterConfig): Read
 
 /**
  * Parses the steps, and leaves out their signatures. Returns undefined if the epoch before them is unknown.
- * @throws NarsesError CONFIG_INVALID, or RangeError if the steps do not lead from one epoch to the next.
+ * @throws NarsesError CONFIG_INVALID, or RangeError if the steps are not one plan.
  */
 export function readSteps(epochs: Epochs, steps: readonly PostedStep[]): readonly ReadStep[] | undefined {
   const read: ReadStep[] = [];
@@ -46,9 +47,10 @@ export function readSteps(epochs: Epochs, steps: readonly PostedStep[]): readonl
     const next = parseClusterFile(termsOf({ config }).config);
     const current = read.at(-1)?.next ?? epochs.of(next.epoch - 1)?.cluster;
     if (current === undefined) return undefined;
-    if (next.epoch !== current.epoch + 1) throw new RangeError("the steps of the plan do not follow each other");
     read.push({ config, signatures: [], trial: [], current, next });
   }
+  const problem = planProblem(read);
+  if (problem !== undefined) throw new RangeError(`the plan is invalid, because ${problem}`);
   return read;
 }
 

@@ -16,6 +16,7 @@ import { CallError } from "@narses/runtime";
 
 /** The prefix of the signed text. No valid configuration begins with it. */
 const MARK = "trial of ";
+const previewMark = (networkKey: string): string => `preview at ${networkKey} of `;
 
 /**
  * Returns what approvers sign with `signChange` to allow a preflight check of `next`. The client keys are left out,
@@ -52,6 +53,32 @@ export function authorisePreflight(
       `the reconfiguration is for epoch ${next.epoch}, but this replica is in epoch ${cluster.epoch}`,
     );
   return next;
+}
+
+/**
+ * Returns what one approver signs to have one replica try the rules of `next`. It names that replica, and allows no
+ * preflight check, so a replica gains nothing by keeping it.
+ */
+export const previewOf = (next: ClusterConfig, networkKey: string): ClusterChange => ({
+  config: previewMark(networkKey) + configTextOf({ ...next, clientKeys: [] }),
+  signatures: [],
+});
+
+/**
+ * Returns the configuration to try, and whether the replica's own key asks. Otherwise an administrator does.
+ * @throws CallError NOT_ALLOWED
+ */
+export function authorisePreview(
+  { cluster, clusterId }: Pick<Membership, "cluster" | "clusterId">,
+  self: number,
+  { config, signatures }: ClusterChange,
+): { readonly next: ClusterConfig; readonly isOwn: boolean } {
+  const { publicKey, networkKey = "" } = cluster.replicas[self] ?? {};
+  const mark = previewMark(networkKey);
+  const [signer = ""] = signersOf(clusterId, { config, signatures: signatures.slice(0, 1) });
+  if (!config.startsWith(mark) || (signer !== publicKey && cluster.admins?.keys.includes(signer) !== true))
+    throw new CallError("NOT_ALLOWED", "only this replica's own key or an administrator may have it try new rules");
+  return { next: parseClusterFile(config.slice(mark.length)), isOwn: signer === publicKey };
 }
 
 /** Returns the ids of the replicas in `next` that are not known to work, because their key or addresses are new. */

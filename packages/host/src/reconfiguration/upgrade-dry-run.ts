@@ -7,19 +7,25 @@
  * neither replicated nor durable, so an `upgrade` that crashes a replica does not crash it again after a restart.
  */
 import { toHex, type Block, type Bundle, type ClusterConfig } from "@narses/core";
-import type { Epochs } from "@narses/client";
+import type { ClusterChange, Epochs } from "@narses/client";
 import * as z from "zod";
-import { CallError, createTimeShare } from "@narses/runtime";
+import { CallError, createTimeShare, type TimeShare } from "@narses/runtime";
 import { appVersionIn, changeSchema, rehearseUpgrade, type Rehearsed, type Rehearsing } from "@narses/execution";
 import { DRY_RUN_BURST_MS, DRY_RUN_SHARE, DRY_RUNS_MAX } from "../limits.ts";
 import { within } from "../home/time-limit.ts";
-import { authorisePreflight } from "./preflight.ts";
+import { authorisePreflight, authorisePreview } from "./preflight.ts";
 
-export type Rehearsal = Rehearsed & { readonly seq: number; readonly ms: number };
+export type Rehearsal = Rehearsed & {
+  /** The block after which it ran. A preview names none. */
+  readonly seq?: number | undefined;
+  readonly ms: number;
+};
+export type RefusedTimers = NonNullable<Extract<Rehearsed, { digest: string }>["refusedTimers"]>;
 
 export interface UpgradeDryRuns {
   /**
-   * Returns the outcome for a cue, or null until the cue has been ordered. The first call registers the cue.
+   * Returns the outcome for a cue, or null until the cue has been ordered. The first call registers the cue. Without
+   * a cue, the call is one approver's preview, which runs at once.
    * @throws CallError, or `z.ZodError` for malformed parameters.
    */
   answer(params: unknown): Rehearsal | null;
@@ -29,11 +35,12 @@ export interface UpgradeDryRuns {
 
 export interface DryRunOptions extends Rehearsing {
   readonly epochs: Pick<Epochs, "current">;
+  readonly self: number;
   /** A monotonic clock. */
   readonly nowMs: () => number;
 }
 
-const question = z.strictObject({ trial: changeSchema, cue: z.string().min(16).max(64) });
+const question = z.strictObject({ trial: changeSchema, cue: z.string().min(16).max(64).optional() });
 
 const bundleWith = ({ batch }: Block, cue: string): Bundle | undefined =>
   batch?.bundles.find(({ operations }) =>
@@ -44,22 +51,34 @@ const bundleWith = ({ batch }: Block, cue: string): Bundle | undefined =>
 const PARTY_TRIAL_MS = 5_000;
 const withinPartyLimit = <T>(run: () => T): { readonly value: T } | undefined => within(PARTY_TRIAL_MS, run);
 
+function requireTime({ waitMs }: TimeShare): void {
+  if (waitMs <= 0) return;
+  const problem = "a dry run of an upgrade pauses ordering, and the last one took a long time";
+  throw new CallError("OVERLOADED", `${problem}: try again in ${Math.ceil(waitMs / 1_000)} s`);
+}
+
 export function createUpgradeDryRuns(options: DryRunOptions): UpgradeDryRuns {
   const { epochs, nowMs } = options;
   const time = createTimeShare(DRY_RUN_SHARE, DRY_RUN_BURST_MS, nowMs);
   const byCue = new Map<string, { readonly next: ClusterConfig; outcome: Rehearsal | null }>();
+  // One administrator must not use up the time of the dry runs that a quorum has signed.
+  const previewTime = createTimeShare(DRY_RUN_SHARE, DRY_RUN_BURST_MS, nowMs);
+  function preview(trial: ClusterChange): Rehearsal {
+    const { next, isOwn } = authorisePreview(epochs.current, options.self, trial);
+    requireTime(previewTime);
+    const { appVersion = appVersionIn(options.state), appHash } = next;
+    const startedMs = nowMs();
+    const outcome = previewTime.run(() => rehearseUpgrade({ ...options, skipsUpgrade: !isOwn }, appVersion, appHash));
+    return { ...outcome, ms: Math.round(nowMs() - startedMs) };
+  }
   return {
     answer(params) {
       const { trial, cue } = question.parse(params);
+      if (cue === undefined) return preview(trial);
       const known = byCue.get(cue);
       if (known !== undefined) return known.outcome;
       const next = authorisePreflight(epochs.current, trial);
-      if (time.waitMs > 0)
-        throw new CallError(
-          "OVERLOADED",
-          "a dry run of an upgrade pauses ordering, and the last one took a long " +
-            `time: try again in ${Math.ceil(time.waitMs / 1_000)} s`,
-        );
+      requireTime(time);
       byCue.set(cue, { next, outcome: null });
       for (const oldest of byCue.keys()) if (byCue.size > DRY_RUNS_MAX) byCue.delete(oldest);
       return null;

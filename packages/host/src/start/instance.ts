@@ -21,7 +21,7 @@ import {
   type InstanceEvents,
   type RunningCore,
 } from "@narses/runtime";
-import { guardDeterminism, hasWithdrawn, nextEpochOf, type GuardOptions } from "@narses/execution";
+import { guardDeterminism, hasWithdrawn, isVoid, nextEpochOf, type GuardOptions } from "@narses/execution";
 import { Guests } from "../reconfiguration/guests.ts";
 import { planFilesIn } from "../reconfiguration/mailbox-files.ts";
 import { Mailbox } from "../reconfiguration/mailbox.ts";
@@ -91,6 +91,7 @@ export async function startInstance(
         : undefined;
     const dryRuns = createUpgradeDryRuns({
       epochs,
+      self,
       app,
       hasher,
       state,
@@ -106,6 +107,7 @@ export async function startInstance(
       wallMs: () => clock.wallMs(),
       isEnding: () => nextEpochOf(state, { cluster }) !== undefined,
       hasWithdrawn: (key, change) => hasWithdrawn(state, key, change),
+      isVoid: (change) => isVoid(state, change),
     });
     const plans = createPlansCall(mailbox, clusterId, cluster.replicas[self]?.networkKey ?? "");
     const core = await runReplica({
