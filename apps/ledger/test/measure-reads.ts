@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { freePorts, table } from "@narses/cli";
 import { fetchBlock } from "@narses/mirror";
-import { codecOf, fetchAgreedBlock } from "narses";
+import { codecOf } from "narses";
 import { withConnection } from "../src/cli/connection.ts";
 
 const PROGRAM = fileURLToPath(new URL("../bin/narses-ledger.js", import.meta.url));
@@ -44,8 +44,8 @@ function run(...args: readonly string[]) {
 
 /** Returns the last block, and the bytes of those after `from`. */
 const chainAfter = (dir: string, from: number) =>
-  withConnection({ dir, timeout: 120 }, {}, async ({ client, cluster, epochs }) => {
-    const { seq: last } = await fetchAgreedBlock({ client, epochs }, "latest");
+  withConnection({ dir, timeout: 120 }, {}, async ({ client, cluster }) => {
+    const { executedSeq: last } = (await client.call(0, "status")) as { readonly executedSeq: number };
     let bytes = 0;
     for (let seq = from + 1; seq <= last; seq++)
       bytes += (await fetchBlock(client, 0, seq, codecOf(cluster))).bytes.length;
