@@ -34,7 +34,7 @@ it("next month's wages are paid once, although they have the same ids", async ()
   const april = pain001(iban(3), staff, "2026-04-28");
   expect(await pay(pain001(iban(3), staff.slice(0, 1), "2026-03-27"))).toMatchObject({ exit: 0, applied: 1 });
   expect(await pay(april)).toMatchObject({ exit: 0, applied: 2 });
-  expect(await pay(april, "--batch-id", "april")).toMatchObject({ exit: 0, applied: 0, replayed: 2 });
+  expect(await pay(april)).toMatchObject({ exit: 0, applied: 0, replayed: 2 });
   expect([await bank.balance(iban(4)), await bank.balance(iban(5))]).toEqual(["200.00", "100.00"]);
 });
 
@@ -51,7 +51,7 @@ it("payments that share an id are each paid once, in any order and selection", a
   const lines = [9, 10, 10, 11].map((n) => ({ id: "BONUS", to: iban(n), amount: "30.00" }));
   expect(await pay(pain001(iban(8), lines))).toMatchObject({ exit: 0, applied: 4 });
   expect(await pay(pain001(iban(8), lines.toReversed()))).toMatchObject({ exit: 0, applied: 0, replayed: 4 });
-  expect(await pay(pain001(iban(8), lines.slice(3)))).toMatchObject({ exit: 0, applied: 0, replayed: 1 });
+  expect(await pay(pain001(iban(8), lines.slice(3)))).toMatchObject({ exit: 4, code: "RUN_CHANGED" });
   expect(await pay(pain001(iban(8), lines, "2026-03-28"))).toMatchObject({ exit: 4, code: "RUN_REPEATED" });
   const raised = lines.map((line, i) => (i === 0 ? { ...line, amount: "31.00" } : line));
   expect(await pay(pain001(iban(8), raised))).toMatchObject({ exit: 4, code: "RUN_CHANGED" });
