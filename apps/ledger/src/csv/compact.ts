@@ -1,12 +1,6 @@
 /** Keeps the payments of a large file small in memory. */
+import { detached } from "./detached.ts";
 import type { Payment } from "./formats.ts";
-
-/** V8 copies a shorter substring. A longer one points into its source, and keeps all of that alive. */
-const SLICED_LENGTH_MIN = 13;
-
-/** Returns an equal string that does not point into the file's text. */
-export const detached = (text: string): string =>
-  text.length < SLICED_LENGTH_MIN ? text : (JSON.parse(JSON.stringify(text)) as string);
 
 /** A table of shared values costs more than it saves once nearly every value is new. */
 const SHARED_MAX = 1 << 18;

@@ -16,7 +16,7 @@
 import { parseAmount } from "../amount.ts";
 import { REFERENCE_LENGTH_MAX } from "../state-machine/limits.ts";
 import { ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
-import { detached } from "./compact.ts";
+import { detached } from "./detached.ts";
 import { daysBefore, dueOn, isTimeOfDay } from "./date.ts";
 import { asAscii, idFault, ungroupedIban } from "./id-fault.ts";
 import { oneLine } from "./memo.ts";

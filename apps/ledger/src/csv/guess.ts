@@ -2,7 +2,7 @@
  * Proposes a mapping from a file's header and cells, using the column names that banks commonly use. Anything that it
  * cannot infer is left as "?", which no import accepts.
  */
-import { detached } from "./compact.ts";
+import { detached } from "./detached.ts";
 import { dateFormatsOf } from "./date.ts";
 import { HOME_BANK } from "./formats.ts";
 import { TO_FILL_IN, type Source } from "./mapping.ts";

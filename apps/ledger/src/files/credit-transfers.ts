@@ -2,7 +2,8 @@
  * Reads credit transfers in ISO 20022 pain.001, from version 3 (2009) onwards. The differences between versions, such
  * as the date element and BIC, do not affect how the ledger pays.
  */
-import { detached, SharedValues } from "../csv/compact.ts";
+import { SharedValues } from "../csv/compact.ts";
+import { detached } from "../csv/detached.ts";
 import { dueOn, readDate } from "../csv/date.ts";
 import { checkPayment, type FormatOptions, type Payment } from "../csv/formats.ts";
 import { escapedId } from "../csv/id-fault.ts";
