@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { withConnection } from "../../apps/ledger/src/cli/connection.ts";
 import { reserveStoredPorts } from "../support/ports.ts";
+import type { Ended } from "../support/processes.ts";
 import { until } from "../support/wait.ts";
 import { Sample } from "./sample.ts";
 
@@ -24,7 +25,15 @@ const MAPPED = "statement.csv --map statement.map.json";
 
 /** A row without a date or a batch id may be due again, so it is refused instead of replayed. */
 const DOUBTED = "RUN_REPEATED";
-const LEDGERS = [
+
+interface Stored extends ReturnType<typeof ownerOf> {
+  readonly release: string;
+  readonly clock?: string;
+  /** The arguments of each import, and its expected outcome. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+const LEDGERS: readonly Stored[] = [
   { release: "0.1", ...ownerOf("bank", 4), files: { "payments.csv --batch-id again": DOUBTED } },
   { release: "0.2", ...ownerOf("bank", 4), files: { "payments.csv --batch-id again": DOUBTED } },
   { release: "0.5", ...PARTIES, files: { "bank/paid.csv --batch-id again": DOUBTED } },
@@ -67,24 +76,46 @@ const LEDGERS = [
   {
     release: "imports-0.7",
     ...ownerOf("strict"),
+    // On the day after its runs, the ledger still compares whole files.
+    clock: "2027-01-09T12:00:00Z",
     files: {
       [`table.csv --batch-id table ${CYRILLIC}`]: "replayed",
       [`${MAPPED} --batch-id statement ${CYRILLIC}`]: "replayed",
-      [`${MAPPED} --batch-id again ${CYRILLIC}`]: "replayed",
+      [`${MAPPED} --batch-id again ${CYRILLIC}`]: "the file fails with RUN_REPEATED",
       "declared.xml": "replayed",
       "declared.xml --encoding utf-8": "replayed",
       "early.xml": "replayed",
     },
   },
+  {
+    release: "imports-0.7",
+    ...ownerOf("strict"),
+    // Months later, only the misread row shows that it is paid.
+    clock: "2027-06-01T12:00:00Z",
+    files: { [`${MAPPED} --batch-id again ${CYRILLIC}`]: "replayed" },
+  },
 ];
+
+interface Failed {
+  readonly error: { readonly code: string };
+}
 
 interface Imported {
   readonly rows: readonly { readonly status: string; readonly code?: string }[];
 }
 
-test.each(LEDGERS)("no file of $dir in the sample $release is paid again", async (stored) => {
-  const { release, dir, homes, key, files } = stored;
+/** Returns the error of an import, or the different outcomes of its rows. */
+function outcomeOf({ stdout, stderr }: Ended): string {
+  if (stderr !== "") return `the file fails with ${(JSON.parse(stderr) as Failed).error.code}`;
+  const { rows } = JSON.parse(stdout) as Imported;
+  const outcomes = new Set(rows.map(({ status, code = "" }) => (status === "refused" ? code : status)));
+  return [...outcomes].toSorted((a, b) => a.localeCompare(b)).join(" ");
+}
+
+test.each(LEDGERS)("no file of $dir in the sample $release is paid again (%#)", async (stored) => {
+  const { release, dir, homes, key, files, clock } = stored;
   const sample = new Sample(release);
+  if (clock !== undefined) sample.setClock(clock);
   const path = (name: string): string => join(sample.directory, name);
   const ledger = (command: string): string => `narses-ledger ${command} --dir ${dir} --key ${key}`;
   const start = () => Promise.all(homes.map((home) => sample.start(`narses-ledger start --home ${home}`)));
@@ -94,14 +125,8 @@ test.each(LEDGERS)("no file of $dir in the sample $release is paid again", async
   };
   async function expectNothingPaid(): Promise<void> {
     for (const [line, expected] of Object.entries(files)) {
-      const { stdout, stderr } = await sample.ended(ledger(`import ${line} --new-accounts any --json`));
-      expect(stderr, line).toBe("");
-      const outcomes = (JSON.parse(stdout) as Imported).rows.map((row) =>
-        row.status === "refused" ? row.code : row.status,
-      );
-      expect([...new Set(outcomes)].toSorted((a, b) => String(a).localeCompare(String(b))).join(" "), line).toBe(
-        expected,
-      );
+      const ended = await sample.ended(ledger(`import ${line} --new-accounts any --json`));
+      expect(outcomeOf(ended), `${line} ${ended.stderr}`).toBe(expected);
     }
     expect(await balances()).toEqual(before);
   }
@@ -113,6 +138,7 @@ test.each(LEDGERS)("no file of $dir in the sample $release is paid again", async
   await sample.run(`narses-ledger cluster plan upgrade.json --upgrade ${smallLog} --dir ${dir}`);
   for (const home of homes.slice(0, 3)) await sample.run(`narses-ledger cluster sign upgrade.json --home ${home}`);
   await sample.run(ledger("cluster apply upgrade.json --timeout 120"));
+  // The first import comes before the first block under the new rules.
   await expectNothingPaid();
 
   await Promise.all(replicas.map((replica) => replica.kill("SIGTERM")));

@@ -4,7 +4,7 @@ import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { temporaryDirectory } from "../support/directories.ts";
-import { Child, run } from "../support/processes.ts";
+import { Child, run, type Ended } from "../support/processes.ts";
 import manifest from "../../package.json" with { type: "json" };
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -34,9 +34,12 @@ export class Sample {
     return run(process.execPath, [...this.#nodeFlags, ...argumentsOf(command)], { cwd: this.directory });
   }
 
-  /** Runs a command that may fail. */
-  ended(command: string): ReturnType<Child["ended"]> {
-    return new Child(process.execPath, [...this.#nodeFlags, ...argumentsOf(command)], { cwd: this.directory }).ended();
+  /** Runs a command that may fail, and returns its whole output. A `Child` keeps only the end of that. */
+  async ended(command: string): Promise<Ended> {
+    const child = new Child(process.execPath, [...this.#nodeFlags, ...argumentsOf(command)], { cwd: this.directory });
+    const chunks: Buffer[] = [];
+    child.process.stdout?.on("data", (chunk: Buffer) => chunks.push(chunk));
+    return { ...(await child.ended()), stdout: Buffer.concat(chunks).toString() };
   }
 
   async json(command: string): Promise<unknown> {
