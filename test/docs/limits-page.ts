@@ -200,8 +200,7 @@ export const settingsPage = (): string =>
       ["switch", "value if the file omits it", "what happens without it"],
       SWITCHES.filter(({ current }) => current !== undefined).map(switchRow),
     ),
-    "The ledger and the services add their own settings. A new service gets its newest rules, and a new ledger gets\n" +
-      "[the rules that its options choose](../applications/ledger-administration.md#upgrade-the-rules).",
+    "The ledger and the services add their own settings. A new ledger or service gets its newest rules.",
     ...settingSections().flatMap(({ title, intro, bounds }) => [
       `## ${title}`,
       intro,
