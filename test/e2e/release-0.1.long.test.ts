@@ -30,12 +30,14 @@ interface Account {
 describe("the ledger that release 0.1 stored", () => {
   const root = mkdtempSync(join(tmpdir(), "narses-release-"));
   const dir = join(root, "bank");
+  const first = join(root, "first-cluster.json");
   let cluster: Cluster;
 
   beforeAll(() => {
     const unpacked = spawnSync("tar", ["xJf", STORED, "-C", root], { encoding: "utf8" });
     expect([unpacked.status, unpacked.stderr]).toEqual([0, ""]);
     cluster = Cluster.at(dir, 4);
+    copyFileSync(join(dir, "cluster.json"), first);
   });
 
   afterAll(async () => {
@@ -53,8 +55,8 @@ describe("the ledger that release 0.1 stored", () => {
     // The homes have blocks after their last checkpoint, so each snapshot is kept but incomplete.
     for (const [id, file] of files.entries())
       expect((await ledger(["snapshot", "save", file, "--home", join(dir, `replica-${id}`)])).status).toBe(5);
-    const [first, ...others] = files.map((file) => readFileSync(file));
-    expect(others.every((bytes) => first?.equals(bytes))).toBe(true);
+    const [one, ...others] = files.map((file) => readFileSync(file));
+    expect(others.every((bytes) => one?.equals(bytes))).toBe(true);
     const { status, stdout } = await ledger(["drill", "restore", files[0] as string, "--dir", dir, "--json"]);
     expect([status, JSON.parse(stdout)]).toEqual([
       0,
@@ -78,11 +80,14 @@ describe("the ledger that release 0.1 stored", () => {
     expect((await cluster.run(["verify", "chain"])).status).toBe(0);
   });
 
-  test("keeps its rules until an admin upgrades them, and its chain verifies across the upgrade", async () => {
+  test("keeps its rules until a plan upgrades them, and its chain verifies across the upgrade", async () => {
     const split = ["transfer", "alice", "bob", "1.00", "EUR", "--and", "alice bob 2.00 EUR", "--memo", "for two"];
     const { status, stderr } = await cluster.run(split);
-    expect([status, stderr]).toEqual([4, expect.stringContaining("narses-ledger upgrade")]);
-    expect((await cluster.run(["upgrade"])).status).toBe(0);
+    expect([status, stderr]).toEqual([4, expect.stringContaining("cluster plan upgrade.json --upgrade")]);
+    const plan = join(root, "upgrade.json");
+    await cluster.json(["cluster", "plan", plan, "--upgrade"]);
+    for (const id of [0, 1, 2]) await cluster.json(["cluster", "sign", plan, "--home", cluster.home(id)]);
+    await cluster.json(["cluster", "apply", plan, "--timeout", "120"]);
     expect((await cluster.run(split)).status).toBe(0);
     expect(JSON.stringify(await cluster.json<Account>(["account", "show", "alice"]))).toContain("982.00");
     expect((await cluster.run(["verify", "chain"])).status).toBe(0);
@@ -93,10 +98,8 @@ describe("the ledger that release 0.1 stored", () => {
       const { status, stderr } = await cluster.run(args);
       expect([status, stderr]).toEqual([0, expect.any(String)]);
     };
-    const [first, home, plan] = ["first-cluster.json", "bank/newcomer", "change.json"].map((name) =>
-      join(root, name),
-    ) as [string, string, string];
-    copyFileSync(join(dir, "cluster.json"), first);
+    const home = join(dir, "newcomer");
+    const plan = join(root, "change.json");
     const client = await openConnection({ dir, timeout: 600 });
     let count = 0;
     const payments = new Steady(() =>

@@ -71,7 +71,7 @@ test("the shop's proofs of a present key, an absent key and a range verify", asy
   );
 });
 
-test("a ledger of four parties keeps its proofs, grants, closed account, import and statements", async () => {
+test("a ledger of four parties keeps its proofs, grants, closed account and statements", async () => {
   const sample = new Sample("0.5");
   const acme = (command: string): Promise<unknown> => sample.json(`narses-ledger ${command} --dir bank/acme`);
   const birch = (command: string): Promise<unknown> => sample.json(`narses-ledger ${command} --dir bank/birch`);
@@ -87,7 +87,8 @@ test("a ledger of four parties keeps its proofs, grants, closed account, import 
   await expect(acme("transfer acme:main birch:old 1.00 EUR")).rejects.toThrow("ACCOUNT_CLOSED");
   await birch("account create birch:second");
   await expect(birch("account create birch:third")).rejects.toThrow("LIMIT_REACHED");
-  await acme("import bank/paid.csv");
+  // `imports.long.test.ts` imports this file again after the upgrade.
+  await expect(acme("import bank/paid.csv --batch-id again")).rejects.toThrow("RULES_OLD");
   expect(await balance()).toContain("981.25");
   await acme("transfer acme:main birch:main 1.00 EUR");
   expect(await balance()).toContain("980.25");

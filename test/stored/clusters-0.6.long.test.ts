@@ -76,6 +76,12 @@ test("a strict ledger keeps its proofs, grants, runs, idempotency keys and state
   expect(await balance()).toContain("950.00");
 
   const march = "--batch-id 2027-03";
+  await expect(acme(`import bank/march.csv ${march}`)).rejects.toThrow("RULES_OLD");
+  await acme("cluster plan upgrade.json --upgrade");
+  for (const party of parties.slice(0, 3))
+    await sample.run(`narses-ledger cluster sign upgrade.json --home bank/${party}`);
+  await acme("cluster apply upgrade.json --timeout 120");
+
   await expect(acme(`import bank/march.csv ${march}`)).rejects.toThrow(UNOPENED);
   await expect(acme(`import ${changed("march.csv", "5.25", "5.26")} ${march}`)).rejects.toThrow("IDEMPOTENCY_CONFLICT");
   await expect(acme("import bank/march.csv")).rejects.toThrow("RUN_MISSING");

@@ -24,9 +24,8 @@ const PERSISTENT_SEQUENTIAL = 2;
 test("a ledger with rules 4 pays nothing twice, before or after an upgrade of its rules", async () => {
   const sample = new Sample("0.7");
   const ledger = (command: string): Promise<string> => sample.run(`narses-ledger ${command} --dir plain`);
+  const importWages = (): Promise<string> => ledger("import plain/wages.csv --batch-id wages-01");
   async function expectNothingPaidAgain(): Promise<void> {
-    await ledger("import plain/rent.csv");
-    await ledger("import plain/wages.csv --batch-id wages-01");
     await ledger("transfer tenant landlord 1.25 EUR --idempotency-key inv-1");
     expect(await ledger("account show landlord")).toContain("701.25");
     expect(await ledger("account show worker")).toMatch(/1,?200\.00/);
@@ -34,11 +33,14 @@ test("a ledger with rules 4 pays nothing twice, before or after an upgrade of it
   await ledger("verify receipt plain.receipt");
   await sample.startReplicas("narses-ledger start", "plain");
   expect(await ledger("approvals show --json")).toContain('"rules":4');
+  await expect(importWages()).rejects.toThrow("RULES_OLD");
   await expectNothingPaidAgain();
 
   await ledger("cluster plan upgrade.json --upgrade");
   await sample.run("narses-ledger cluster approve upgrade.json --home plain/replica-0 --client-key plain/admin.key");
-  expect(await ledger("approvals show --json")).toContain('"rules":6');
+  expect(await ledger("approvals show --json")).toContain('"rules":7');
+  await importWages();
+  await expect(ledger("import plain/rent.csv --batch-id again")).rejects.toThrow("RUN_REPEATED");
   await expectNothingPaidAgain();
 
   await ledger("transfer worker landlord 1.00 EUR");
