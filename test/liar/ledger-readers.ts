@@ -35,7 +35,6 @@ const SUBMITTING = [
   ["redeem", "NEW 1.00 NEW"],
   ["transfer", "NEW bob 4.00 NEW"],
   ["account show", "NEW"],
-  ["account list"],
   ["account create", "NEW.2"],
   ["account close", "NEW.2"],
   ["grants plan", "@NEW.json"],
@@ -95,11 +94,12 @@ export const LEDGER_READERS: Record<string, Reader> = {
     return readFileSync(site.path(file), "utf8");
   }),
   [named("statement")]: truthful("block", ({ site }) => ledger(site, "statement alice")),
-  [named("import")]: truthful("block", async ({ site }) => {
+  [named("account list")]: truthful("app-query mark", ({ site }) => ledger(site, "account list")),
+  [named("import")]: truthful("app-query mark", async ({ site }) => {
     const payer = newName();
     await ledger(site, `account create ${payer} --asset EUR --opening 96.00`);
     writeFileSync(site.path("pay.csv"), `id,from,to,amount,asset\n${payer},${payer},bob,1.00,EUR\n`);
-    for (let i = 0; i < 2; i++) await ledger(site, "import @pay.csv");
+    for (let i = 0; i < 2; i++) await ledger(site, `import @pay.csv --batch-id ${payer}`);
     return ledger(site, `account show ${payer}`);
   }),
   "GET /api/v1/accounts/:id/statement, GET /api/v1/transfers, GET /api/v1/blocks, GET /api/v1/search": [
@@ -126,6 +126,20 @@ export const LEDGER_READERS: Record<string, Reader> = {
   "GET /api/v1/blocks/:seq": truthful("block attest", async ({ url }) =>
     Buffer.from(((await get(`${url}/api/v1/blocks/3`)) as { block: string }).block, "base64"),
   ),
+  "GET /api/v1/blocks/:seq/receipts/:position": truthful("attest", async ({ site, url }) => {
+    const { receipt } = (await get(`${url}/api/v1/blocks/3/receipts/0`)) as { receipt: string };
+    return site.client.verify(Uint8Array.fromBase64(receipt));
+  }),
+  "GET /api/v1/owners/:publicKey": [
+    "reply",
+    async ({ site, url }) => {
+      // The liar changes the true amount wherever it appears, also in an id.
+      const id = `${newName()}-${TRUE}`;
+      const { seq } = await site.client.submit({ type: "account.create", id });
+      const owned = await get(`${url}/api/v1/owners/${toHex(site.client.publicKey)}?atLeast=${seq}`);
+      expect(owned).toHaveProperty("accounts", expect.arrayContaining(["alice", id]));
+    },
+  ],
   "POST /api/v1/operations, GET /api/v1/accounts/:id, GET /api/v1/accounts, GET /api/v1/summary, GET /api/v1/grants":
     truthful("reply", async ({ site, url }) => {
       const id = newName();

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { proveBlock, provenOutcome, proveResults } from "../../apps/ledger/explorer/proofs.ts";
 import { openConnection } from "../../apps/ledger/src/cli/connection.ts";
 import { runCommandLine } from "../../apps/ledger/src/cli/program.ts";
+import type { LedgerBlock } from "../../apps/ledger/src/postings/block.ts";
 import { blocksBackwards } from "../../apps/ledger/src/postings/chain.ts";
 import { contentsOf } from "../../apps/ledger/src/gateway/contents.ts";
 import { LIES, TRUE } from "./forgeries.ts";
@@ -45,7 +46,8 @@ async function growLedger(site: GrownCluster, ...flags: readonly string[]): Prom
 const site = new GrownCluster();
 let scene: Scene;
 beforeAll(async () => {
-  await growLedger(site);
+  // No reader has proved its key to the twin, so in a closed ledger the twin would refuse instead of lying.
+  await growLedger(site, "--clients open");
   scene = { site, app, url: await site.serve(runCommandLine) };
 });
 afterAll(() => site.close());
@@ -54,13 +56,13 @@ describe.each(Object.entries(LEDGER_READERS))("%s", (_name, [calls, check]) => {
   test.each(LIES)("is not deceived by %s", (lie) => site.deceive(lie, calls.split(" "), () => check(scene)));
 });
 
-describe("a ledger with rules 6 and a manager", () => {
+describe("a ledger with a manager", () => {
   const managed = new GrownCluster();
   const newKey = (file: string) => createKeyFile(managed.path(file), { kind: "client" }).publicKey;
   const change = (flag: string) => ledger(managed, `key change ${flag} --key @manager.key`);
   let keys = 0;
   beforeAll(async () => {
-    await growLedger(managed, "--rules 6");
+    await growLedger(managed);
     // The party's name is the true amount, so the liar changes it wherever it appears.
     const party = { name: TRUE, keys: [toHex(managed.client.publicKey)], prefixes: [], accountsMax: 2 };
     const parties = [{ ...party, manager: newKey("manager.key") }];
@@ -87,7 +89,9 @@ test.each(LIES)("the blocks behind a statement or a journal are the true ones, d
   const truth = await collect(site.client.blocks({ from: 1, to: 4 }));
   const walk = { first: 1, last: 4, hash: truth[3]?.hash as Digest, signal: new AbortController().signal };
   await site.deceive(lie, ["block"], async () => {
-    expect(truth).toMatchObject((await collect(blocksBackwards(connection, walk))).toReversed());
+    const blocks = (await collect(blocksBackwards(connection, walk))).toReversed();
+    const summaryOf = ({ seq, hash, time, operations }: LedgerBlock) => ({ seq, hash, time, operations });
+    expect(truth).toMatchObject(blocks.map(summaryOf));
   });
 });
 

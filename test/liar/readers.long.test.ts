@@ -72,7 +72,7 @@ const WITHOUT_A_CASE = {
   "the tests of the handover and the simulator play its liar": ["hand-over"],
   "the tests of the mailboxes play its liar": ["plans", "narses cluster approve"],
   "the tests of abandonment play its liar": ["narses cluster abandon sign", "narses cluster abandon apply"],
-  "it needs rules 6, so `ledger.long.test.ts` has another cluster for it": ["narses-ledger key change"],
+  "it needs a manager, so `ledger.long.test.ts` has another cluster for it": ["narses-ledger key change"],
 };
 
 test("every call, client method, command and route has a case against the liar", async () => {
