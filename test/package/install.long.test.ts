@@ -19,7 +19,7 @@ test("the notice and the bill of materials name the same bundled packages", () =
   const read = (name: string) => readFileSync(project.path(`node_modules/narses/dist/${name}`), "utf8");
   const { components } = JSON.parse(read("bundled.cdx.json")) as { components: { name: string; version: string }[] };
   const notice = read("THIRD-PARTY.txt");
-  expect(components.map(({ name }) => name)).toEqual(expect.arrayContaining(["libp2p", "preact"]));
+  expect(components.map(({ name }) => name)).toEqual(expect.arrayContaining(["libp2p", "papaparse", "preact"]));
   expect(components.filter((each) => !notice.includes(`${each.name} ${each.version} (`))).toEqual([]);
 });
 
