@@ -101,7 +101,7 @@ test("four parties found and administer a ledger, replace a party and restore a 
     await reader.shell(`cp ${party}/member.json ${party}.json`).ends();
   }
   // The page on administration names its accounts without a bank's prefix.
-  const names: Edit = ["--strict", "--strict --grant acme=alice --grant acme=carol"];
+  const names: Edit = ["--asset", "--grant acme=alice --grant acme=carol --asset"];
   await reader.follow("init founding", names).ends();
   rewriteParameters(join(reader.directory, "founding/cluster.json"), switchesAsOf("0.3"));
   await Promise.all([...staying, "delta"].map((party) => joinAndStart(party, "acme")));

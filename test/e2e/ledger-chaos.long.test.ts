@@ -14,6 +14,7 @@ interface Imported {
 }
 
 const CHAOS_PAYMENTS = 1_500;
+const FIRST_BATCH = ["--batch-id", "first"];
 const CHAOS_BATCH = ["--batch-id", "chaos"];
 const KILLS = 5;
 /** A long timeout, because killed replicas must execute slots again, which is slow on a busy machine. */
@@ -36,17 +37,17 @@ describe("a ledger on four real replicas", () => {
   }, 600_000);
   afterAll(() => cluster.destroy(), 600_000);
 
-  const importFile = (file: string, batch: readonly string[] = []): Promise<Imported> =>
+  const importFile = (file: string, batch: readonly string[]): Promise<Imported> =>
     cluster.json<Imported>(["import", file, ...OPENING, ...batch, ...PATIENCE]);
 
   test("imports every payment once, keeps the sum, agrees on one state, and its chain verifies", async () => {
     const total = lines.length - 1;
     const file = join(cluster.dir, "orders.csv");
     writeFileSync(file, `${lines.join("\n")}\n`);
-    const first = await importFile(file);
+    const first = await importFile(file, FIRST_BATCH);
     expect(first).toMatchObject({ payments: total, applied: total, replayed: 0, refused: 0 });
     expectOneState(await cluster.settled());
-    const again = await importFile(file);
+    const again = await importFile(file, FIRST_BATCH);
     expect(again).toMatchObject({ applied: 0, replayed: total, refused: 0 });
     const verified = await cluster.run(["verify", "chain", ...PATIENCE]);
     expect(verified.status, verified.stderr).toBe(0);

@@ -77,6 +77,7 @@ test(`${MONTHS} months of standing orders are paid exactly once, and their chain
       "any",
       "--batch-id",
       `month-${month}`,
+      "--repeat",
     ];
     const { applied, refused, paymentsMs } = await year.json<Imported>(["import", file, ...options]);
     expect({ applied, refused }).toMatchObject({

@@ -123,9 +123,9 @@ test.runIf(hasNamespaces)(
       `init founding --clients listed --asset EUR:2:acme ${await memberFlags(founders, "home")}`,
     );
     await joinAndStart(founders, "home", "founding", founded["fingerprint"]);
-    await acme.run("account create alice --asset EUR --opening 100.00 --dir home");
-    await birch.run("account create bob --dir home");
-    await acme.run("transfer alice bob 30.00 EUR --dir home");
+    await acme.run("account create acme:alice --asset EUR --opening 100.00 --dir home");
+    await birch.run("account create birch:bob --dir home");
+    await acme.run("transfer acme:alice birch:bob 30.00 EUR --dir home");
     await expect(birch.run("approvals show --dir home")).resolves.toMatchObject({ needed: 2 });
     expect(await cobalt.run("doctor --home home --timeout 60")).toMatchObject({ failures: 0 });
     expectKeysAtHome(8);
@@ -143,7 +143,7 @@ test.runIf(hasNamespaces)(
     );
     await acme.run(`cluster apply plan.json ${copies.join(" ")} --dir home --timeout 120`);
     await joining.printed(/^ready/);
-    await birch.run("transfer bob alice 5.00 EUR --dir home");
+    await birch.run("transfer birch:bob acme:alice 5.00 EUR --dir home");
     expectKeysAtHome(10);
 
     for (const party of [acme, birch, cobalt, elm]) await party.replica?.kill();
@@ -160,8 +160,8 @@ test.runIf(hasNamespaces)(
     expect(merged["signed"]).toHaveLength(2);
     for (const party of successors) acme.send("again/first.snapshot", party, "first.snapshot");
     await joinAndStart(successors, "next", "again", recovered["fingerprint"], " --snapshot first.snapshot");
-    await acme.run("transfer alice bob 1.00 EUR --dir next --key home/admin.key");
-    expect(JSON.stringify(await cobalt.run("account show bob --dir next"))).toContain('"26.00"');
+    await acme.run("transfer acme:alice birch:bob 1.00 EUR --dir next --key home/admin.key");
+    expect(JSON.stringify(await cobalt.run("account show birch:bob --dir next"))).toContain('"26.00"');
     expectKeysAtHome(14);
   },
 );

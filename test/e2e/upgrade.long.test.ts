@@ -98,8 +98,8 @@ test.each([
   );
   expect(warnings).toMatch(/pending .*freeze.* bob/);
   const { orderedKeys: _, ...switches } = todaysSwitches();
-  expect(config).toMatchObject({ appVersion: 6, parameters: { ...switches, checkpointRoots: true } });
-  expect((await ledger.ask({ type: "approvals" })).result).toMatchObject({ rules: 6, pending: [] });
+  expect(config).toMatchObject({ appVersion: 7, parameters: { ...switches, checkpointRoots: true } });
+  expect((await ledger.ask({ type: "approvals" })).result).toMatchObject({ rules: 7, pending: [] });
   const balance = (Number(stored) - writes / 100).toFixed(2);
   expect(JSON.stringify(await bank.command("account show alice"))).toContain(`"${balance}"`);
   expect(await bank.command("verify chain")).toMatchObject({ valid: true });

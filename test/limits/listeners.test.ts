@@ -127,6 +127,8 @@ describe("the programs", { timeout: 180_000 }, () => {
     const [port = 0, replicaPort] = await reservePorts(2);
     writeFileSync(join(cwd, "tokens"), `${COMMENT}\nreader ${TOKEN}\n`, { mode: 0o600 });
     const init = [app("ledger"), "init", "bank", "--replicas", "1", "--port", String(replicaPort)];
+    // The generic gateway needs a mirror if the application admits the keys.
+    if (line.includes(NARSES)) init.push("--clients", "listed");
     if (!line.includes("dev")) await run(process.execPath, init, { cwd });
     if (line.includes("serve")) await new Child(process.execPath, REPLICA, { cwd }).printed(/^ready /m);
     const flags = ["--listen", `127.0.0.1:${port}`, "--tls-cert", tls.cert, "--tls-key", tls.key, "--tls-ca", tls.cert];

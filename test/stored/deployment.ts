@@ -23,6 +23,8 @@ type Json = Readonly<Record<string, unknown>>;
 
 interface Server {
   readonly url: string;
+  /** A gateway of a cluster that is not open makes a token. */
+  readonly token: string;
   stop(): Promise<unknown>;
 }
 
@@ -167,9 +169,10 @@ export class Deployment {
     const stopping = new AbortController();
     const { output, ended } = this.#launch(line, program, stopping.signal);
     await Promise.race([output, ended]);
-    const { url } = await output;
+    const { url, token } = await output;
     return {
       url: String(url),
+      token: String(token),
       stop() {
         stopping.abort();
         return ended;
@@ -248,7 +251,9 @@ export class Deployment {
     const gateway = await this.#serve(`serve --port 0 --dir @bank --state @${state}`, ledger);
     try {
       return await until("a statement without gaps", async () => {
-        const { movements, through, gaps } = await request(`${gateway.url}/api/v1/accounts/bob/statement`);
+        const url = `${gateway.url}/api/v1/accounts/bob/statement`;
+        const headers = { authorization: `Bearer ${gateway.token}` };
+        const { movements, through, gaps } = await request(url, { headers });
         const isComplete = Number(through) >= this.#lastPaymentSeq && (gaps as readonly unknown[]).length === 0;
         return isComplete && movements;
       });

@@ -8,7 +8,7 @@ import { expect, onTestFinished } from "vitest";
 import { runCommandLine } from "../../../apps/ledger/src/cli/program.ts";
 import type { Movements } from "../../../apps/ledger/src/gateway/api.ts";
 import { eventually } from "../../support/wait.ts";
-import { withLedgerGateway } from "../programs/servers.ts";
+import { LEDGER_TOKEN, withLedgerGateway } from "../programs/servers.ts";
 import type { Scenario } from "../scenario.ts";
 import { clusterIn, firstOfPorts } from "./cluster.ts";
 import { commandOf, urlIn } from "./command.ts";
@@ -19,8 +19,9 @@ const narsesLedger = commandOf(runCommandLine);
 /** Waits until the gateway calls Bob's statement complete up to the last payment. It must then list every payment. */
 async function expectStatement(url: string, payments: number): Promise<void> {
   const wanted = Array.from({ length: payments }, (_, i) => `payment ${payments - 1 - i}`);
+  const headers = { authorization: `Bearer ${LEDGER_TOKEN}` };
   const memos = await eventually(async () => {
-    const response = await fetch(`${url}/api/v1/accounts/bob/statement?limit=100`);
+    const response = await fetch(`${url}/api/v1/accounts/bob/statement?limit=100`, { headers });
     const statement = (await response.json()) as Movements;
     expect(statement).toMatchObject({ gaps: [], catchingUp: false });
     expect(statement.movements[0]?.memo).toBe(wanted[0]);
