@@ -58,6 +58,12 @@ const OTHER_STORES: readonly Store[] = [
   { path: "mirror", kinds: STATE, errors: [], read: () => deployment.readMirror("copy") },
   { path: "history", kinds: inside("N-N", LEVELDB), errors: [], read: () => deployment.readStatement("copy") },
   {
+    path: "history",
+    kinds: ["gateway.token"],
+    errors: ["TOKENS_INVALID"],
+    read: () => deployment.readStatement("copy"),
+  },
+  {
     path: "keys",
     kinds: [...EMPTY_LEVELDB, "N.ldb"], // The journal empties its log when it closes.
     errors: ["DATA_CORRUPT"],

@@ -45,6 +45,8 @@ export class OwnToken implements Tokens {
   #adopt(token: string): void {
     const message = `${this.#path} does not hold a token; delete that file, and the gateway makes a new one`;
     const refuse = (): CommandError => new CommandError("TOKENS_INVALID", EXIT.setup, message, { path: this.#path });
+    // A damaged token could hold a character that no caller can send, or one that begins a comment.
+    if (!/^[0-9a-f]+$/.test(token)) throw refuse();
     this.#tokens = parseTokens(`writer ${token}`, refuse);
     this.#token = token;
   }
