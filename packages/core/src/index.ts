@@ -26,6 +26,7 @@ export {
   SESSIONS_PER_ANCHOR,
 } from "./protocol/session-number.ts";
 export { toHex, fromHex, bytesEqual } from "./values/hex.ts";
+export { JsonScanner } from "./values/json-scanner.ts";
 export { compareUtf8 } from "./values/utf8-order.ts";
 export {
   allEntries,

@@ -277,8 +277,12 @@ export function createApi(source: Source, guard: GatewayGuard): OpenAPIHono {
     throw fromHono(error);
   });
   addQuestions(app, source, guard);
-  app.openapi(ROUTES.operations, async (context) => {
+  // The route's validator parses the body before the handler runs, so the guard needs a place before both.
+  app.post(ROUTES.operations.path, (context, next) => {
     guard.allow(context, "payer", ORDERED_COST);
+    return next();
+  });
+  app.openapi(ROUTES.operations, async (context) => {
     return context.json(
       { outcomes: await source.forward(Buffer.from(context.req.valid("json").bundle, "base64")) },
       200,

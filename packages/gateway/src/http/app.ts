@@ -8,7 +8,7 @@ import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { EventStreams, isEventSource, retryLater } from "./event-streams.ts";
 import { allowedOriginOf, checkSender, createGuard } from "./guard.ts";
 import { answerTo, HttpError } from "./http-error.ts";
-import { jsonResponse, readJson } from "./json.ts";
+import { jsonResponse, readBody } from "./json.ts";
 import { openApiDocument } from "./openapi.ts";
 import type { GatewayOptions, MirrorGatewayOptions } from "./options.ts";
 import { KeyGate } from "./key-gate.ts";
@@ -92,6 +92,17 @@ async function outlastingUpload(response: Response, { incoming, outgoing }: Http
   return RESPONSE_ALREADY_SENT;
 }
 
+/** In a cluster that admits by party, only a program's own routes can serve without a mirror. */
+async function whyNotServing(options: MirrorGatewayOptions): Promise<string | undefined> {
+  const { ownMirror, routesShareOwnKey = false } = options;
+  const connection = await options.connection();
+  const needsMirror = connection.epochs.current.cluster.parameters.admitsByParty === true && !routesShareOwnKey;
+  const hasMirror = ownMirror?.admit !== undefined && ownMirror.isOpen?.() !== false;
+  if (needsMirror && !hasMirror)
+    return "this cluster admits by party, and the gateway has no open mirror to check the keys";
+  return whyNotReady(connection);
+}
+
 export interface GatewayApp {
   readonly fetch: (request: Request, env: unknown) => Response | Promise<Response>;
   readonly upgrade: Upgrade;
@@ -109,9 +120,9 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
   const streams = new EventStreams(guard);
   const further = atOnce(options.routes?.(gate.forFurtherRoutes), "startGateway: `routes` must be synchronous");
   const pages = gatewayPages(
-    async () => whyNotReady(await connection()) === undefined,
+    async () => (await whyNotServing(options)) === undefined,
     async () => replicaMetrics(await connection()),
-    async () => whyNotReady(await connection()),
+    () => whyNotServing(options),
   );
   app.onError(async (thrown, context) => {
     const cluster = async (): Promise<ClusterConfig> => (await connection()).epochs.file;
@@ -125,7 +136,7 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
   const live = mirror && new LiveStreams({ ...options, guard, gate, mirror });
   if (live !== undefined)
     app.post("/query/live", (context) =>
-      streamResponse(context, (outlet) => live.serve(context, () => readJson(context.req.raw), outlet)),
+      streamResponse(context, (outlet) => live.serve(context, () => readBody(context.req.raw), outlet)),
     );
   app.get("/openapi.json", async () =>
     jsonResponse(

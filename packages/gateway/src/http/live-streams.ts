@@ -14,6 +14,7 @@ import { toJson } from "./exact-json.ts";
 import { FairShare, type Caller } from "./fair-share.ts";
 import { ORDERED_COST, tokenOf, type Asked, type Guard } from "./guard.ts";
 import { answerTo, HttpError } from "./http-error.ts";
+import { hasFewValues, parseBody } from "./json.ts";
 import { LiveChanges } from "./live-changes.ts";
 import { encodedQuestion, heldIn, liveBodyOf, verifiedRequest } from "./live-request.ts";
 import type { GatewayMirror, GatewayOptions } from "./options.ts";
@@ -38,7 +39,7 @@ interface Allowed {
 
 /** Gives the changes of a stream's questions to `listener`, which throws if one is wrong. */
 export type ChangeSource = (
-  listener: (change: { readonly body?: unknown; readonly removed?: unknown }) => void,
+  listener: (change: { readonly body?: Uint8Array; readonly removed?: unknown }) => void,
 ) => void;
 
 /** A client that signs gets the encoded results, in which bytes are still bytes. */
@@ -66,10 +67,13 @@ export class LiveStreams {
   }
 
   /** Throws only before its first write. */
-  async serve(asked: Asked, readBody: () => Promise<unknown>, outlet: Outlet, source?: ChangeSource): Promise<void> {
+  async serve(asked: Asked, read: () => Promise<Uint8Array>, outlet: Outlet, source?: ChangeSource): Promise<void> {
     const { guard, gate, connection } = this.#parts;
     await gate.allowPublic(asked, "reader", ORDERED_COST);
-    const body = liveBodyOf(await readBody());
+    const bytes = await read();
+    // Such a body cannot be a signed one, so the token alone decides whether it is worth parsing.
+    if (!hasFewValues(bytes)) await gate.allowToken(asked, "reader", 0);
+    const body = liveBodyOf(parseBody(bytes));
     const { request, mayShow } = await this.#requestOf(asked, body);
     const current = await connection();
     await awaitQuorum(current);
@@ -83,9 +87,9 @@ export class LiveStreams {
     try {
       releaseQuestions = this.#takeQuestions(caller, request.questions.length, outlet);
       const changes = new LiveChanges(request, current.epochs.clusterId);
-      source?.((change) => {
-        guard.admit(asked, change.body === undefined ? 1 : ORDERED_COST);
-        changes.add(change);
+      source?.(({ body: added, removed }) => {
+        guard.admit(asked, added === undefined ? 1 : ORDERED_COST);
+        changes.add({ body: added && parseBody(added), removed });
         releaseQuestions?.();
         releaseQuestions = this.#takeQuestions(caller, changes.count, outlet);
       });

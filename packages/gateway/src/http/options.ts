@@ -123,6 +123,8 @@ export interface GatewayMirror {
     signal: AbortSignal,
   ) => Promise<{ readonly seq: number; readonly bytes: Uint8Array }>;
   readonly stream: LiveStream;
+  /** Returns false while the mirror is being opened again. */
+  readonly isOpen?: () => boolean;
   /** Rejects with ACCESS_DENIED unless the key has a party. Without this method, a cluster of parties gets no data. */
   readonly admit?: (
     publicKey: Uint8Array,

@@ -7,7 +7,7 @@ import type { EventStreams } from "./event-streams.ts";
 import { forwardBundle, signerOf } from "./forward.ts";
 import { ORDERED_COST, tokenOf, type Guard } from "./guard.ts";
 import { HttpError, invalidRequest } from "./http-error.ts";
-import { jsonResponse, readJson } from "./json.ts";
+import { hasFewValues, jsonResponse, parseBody, readBody } from "./json.ts";
 import type { GatewayConnection, GatewayOptions } from "./options.ts";
 import type { MayShow, KeyGate } from "./key-gate.ts";
 import { awaitQuorum, executedSeq, whyNotReady } from "./quorum.ts";
@@ -71,10 +71,9 @@ export function addRoutes(app: Hono, { options, guard, gate, streams }: RoutePar
   if (signer !== undefined) addSigningRoutes(app, { guard, gate }, signer, options);
   app.post("/forward", async (context) => {
     await gate.allowPublic(context, "writer", ORDERED_COST);
-    const { bundle, epoch } = ((await readJson(context.req.raw)) ?? {}) as {
-      readonly bundle?: unknown;
-      readonly epoch?: unknown;
-    };
+    const body = await readBody(context.req.raw);
+    if (!hasFewValues(body)) throw invalidRequest("the body must have only the fields bundle and epoch", "bundle");
+    const { bundle, epoch } = (parseBody(body) ?? {}) as { readonly bundle?: unknown; readonly epoch?: unknown };
     if (typeof bundle !== "string" || !/^[A-Za-z0-9+/]+={0,2}$/.test(bundle))
       throw new HttpError(400, "REQUEST_INVALID", "bundle must be the bytes of a signed bundle, as base64", "bundle");
     const current = (await connection()).epochs.current.cluster.epoch;

@@ -7,18 +7,17 @@ import type { Duplex } from "node:stream";
 import { SOCKET_STREAMS_MAX } from "@narses/client";
 import { WebSocketServer, type WebSocket } from "ws";
 import type { EventStreams } from "./event-streams.ts";
-import { parseExactJson, toJson } from "./exact-json.ts";
+import { toJson } from "./exact-json.ts";
 import { checkSender, type Asked, type Guard } from "./guard.ts";
 import { answerTo, HttpError, invalidRequest } from "./http-error.ts";
 import type { LiveStreams } from "./live-streams.ts";
 import type { GatewayOptions } from "./options.ts";
 import type { KeyGate } from "./key-gate.ts";
+import { ENVELOPE_BYTES, messageOf, type Message } from "./socket-message.ts";
 import { SocketOutlet } from "./socket-outlet.ts";
 
 /** A gateway closes a WebSocket on which no stream has begun for this long. */
 const SOCKET_IDLE_MS_MAX = 30_000;
-/** The room in a message for what stands around the body of a request. */
-const ENVELOPE_BYTES = 16 << 10;
 /** The streams wait for their consumer. Only the answers to pings or refusals that it never reads can pile up so far. */
 const UNSENT_BYTES = 1 << 20;
 const POLICY_VIOLATION = 1_008;
@@ -32,21 +31,6 @@ export interface SocketParts {
   readonly events: EventStreams;
   readonly live: LiveStreams | undefined;
   readonly bodyBytesMax: number;
-}
-
-interface Message {
-  readonly type: unknown;
-  readonly id: number;
-  readonly path?: unknown;
-  readonly token?: unknown;
-  readonly body?: unknown;
-  readonly removed?: unknown;
-}
-
-function messageOf(text: string): Message {
-  const message = parseExactJson(text) as Message;
-  if (Number.isInteger(message.id) && message.id >= 0 && message.id < 2 ** 32) return message;
-  throw new RangeError("a message needs the id of its stream");
 }
 
 const requestOf = (path: string, headers: Headers): Request => new Request(`http://gateway${path}`, { headers });
@@ -83,7 +67,7 @@ class Session {
   #receive(data: Buffer): void {
     if (this.#socket.readyState !== this.#socket.OPEN) return;
     try {
-      const message = messageOf(data.toString());
+      const message = messageOf(data);
       const outlet = this.#outlets.get(message.id);
       // A message may cross the end of its stream.
       if (message.type === "read") outlet?.onRead();
@@ -93,7 +77,10 @@ class Session {
       else throw new RangeError("the message has an unknown type, or opens a stream twice");
       if (this.#socket.bufferedAmount > UNSENT_BYTES) this.#socket.terminate();
     } catch {
-      this.#socket.close(POLICY_VIOLATION, "a message must be JSON with a known type and an id, and open an id once");
+      this.#socket.close(
+        POLICY_VIOLATION,
+        "a message must be JSON with a known type, an id that it opens once, and at most 16 KiB beside its body",
+      );
       setTimeout(() => this.#socket.terminate(), CLOSING_MS).unref();
     }
   }
@@ -126,7 +113,7 @@ class Session {
     const asked: Asked = { req: { raw: requestOf(path, headers) }, env: { incoming: this.#incoming } };
     const { pathname } = new URL(asked.req.raw.url);
     if (pathname === "/query/live" && live !== undefined)
-      return live.serve(asked, () => Promise.resolve(body), outlet, outlet.changes);
+      return live.serve(asked, () => Promise.resolve(body ?? new Uint8Array()), outlet, outlet.changes);
     if (pathname !== "/events") throw new HttpError(404, "NOT_FOUND", `there is no stream ${pathname.slice(0, 200)}`);
     const mayShow = await gate.allowReader(asked, 1);
     return events.stream(asked, await options.connection(), outlet, mayShow);
