@@ -1,6 +1,6 @@
 /** Keeps the mirror of a gateway open. While it has none, the gateway orders its reads and refuses live questions. */
 import { setTimeout as delay } from "node:timers/promises";
-import type { AppClient } from "@narses/client";
+import type { AppClient, Epochs } from "@narses/client";
 import { NarsesError, toHex, type Application, type Logger } from "@narses/core";
 import type { GatewayMirror } from "@narses/gateway";
 import { within } from "@narses/host";
@@ -43,11 +43,13 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
   let mirror: Awaited<ReturnType<typeof startMirror>> | undefined;
   let problem: string | undefined;
   let ownKey: string | undefined;
+  let epochs: Epochs | undefined;
   const { promise: tried, resolve: onTried } = Promise.withResolvers<void>();
 
   async function runOnce(): Promise<Error | undefined> {
     const client = await connect(signal);
     ownKey = toHex(client.publicKey);
+    epochs = client.epochs;
     mirror = await startMirror(client, app, options, within);
     if (signal.aborted) await mirror.close();
     else if (problem !== undefined) note("the mirror answers again");
@@ -60,10 +62,10 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
     while (!signal.aborted) {
       const failure = await runOnce().catch((error: Error) => error);
       mirror = undefined;
+      const isByParty = epochs?.current.cluster.parameters.admitsByParty === true;
+      const meanwhile = isByParty ? "is not ready meanwhile" : "orders its reads meanwhile";
       if (!signal.aborted && failure?.message !== problem)
-        note(
-          `warning: the gateway keeps trying to open its mirror, and orders its reads meanwhile: ${failure?.message}`,
-        );
+        note(`warning: the gateway keeps trying to open its mirror, and ${meanwhile}: ${failure?.message}`);
       problem = failure?.message;
       onTried();
       await delay(RETRY_MS, undefined, { signal }).catch(() => undefined);
@@ -85,6 +87,7 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
   const kept = keep();
   return {
     tried,
+    isOpen: () => mirror !== undefined,
     ask: (...args) => mirror?.readers.ask(...args) ?? missing(),
     stream: (...args) => mirror?.readers.stream(...args).catch(unlessOfReader) ?? missing(),
     admit: (...args) => mirror?.readers.admit(...args).catch(unlessOfReader) ?? missing(),

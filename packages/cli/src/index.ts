@@ -40,6 +40,7 @@ export {
   type ReplicaState,
 } from "@narses/admin";
 export { forkReplica, type ForkedReplica, type ReplicaProcess } from "./replica-process.ts";
+export { untilStopped } from "./until-stopped.ts";
 export { freePorts } from "./ports.ts";
 export { runCommandLine, type CommandLineOptions } from "./command-line.ts";
 export { requireNewFile, writeNewFile } from "./receipts/new-file.ts";

@@ -223,17 +223,17 @@ test("a ticket has the key of its token", async () => {
   expect(await read()).toBe(403);
 });
 
+test("a gateway is ready only if it has a mirror to check the keys", async () => {
+  const statusOf = async ({ url }: Served) => (await fetch(`${url}/ready`)).status;
+  expect([await statusOf(gateways.keyed), await statusOf(gateways.blind)]).toEqual([200, 503]);
+});
+
 test("the approvers apply a plan although no key has a party, and can give the choice up", async () => {
   const manager = await pageOf("ann");
   await manager.submit({ [hexOf("ann")]: null, [hexOf("gateway")]: null }).catch(() => undefined);
   manager.close();
-  // The gateway has lost its own key too, and cannot judge a page's.
-  await eventually(async () => {
-    const proof = await keyProofs({ clusterId: manager.epochs.clusterId, key: keyOf("ann") })(AbortSignal.timeout(9e3));
-    expect(
-      (await fetch(`${forwarding.url}/receipts/1:0`, { headers: { authorization: `Bearer ${proof}` } })).status,
-    ).toBe(503);
-  });
+  // The gateway has lost its own key too, and leaves the next attempt to its supervisor.
+  expect(await forwarding.exited).toBe(5);
   await signedPlan(`--clients listed --admit ${hexOf("stranger")}`);
   await site.ok("cluster apply @plan --dir @log --key @stranger.key --home @log/replica-0");
   await site.ok("status --dir @log --key @stranger.key");

@@ -12,6 +12,8 @@ export interface Served {
   readonly clusterId: string;
   /** The token that the gateway has made, if its cluster admits only known keys. */
   readonly token?: string;
+  /** Resolves with the exit status of the command. */
+  readonly exited?: Promise<number>;
   stop(): Promise<unknown>;
 }
 
@@ -64,7 +66,7 @@ export class LogSite extends Site {
         return exited;
       };
       const ready = (line: string) => {
-        const served = { ...(JSON.parse(line) as Served), stop };
+        const served = { ...(JSON.parse(line) as Served), stop, exited };
         this.#gateways.push(served);
         resolve(served);
       };

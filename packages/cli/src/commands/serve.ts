@@ -1,7 +1,6 @@
 /** `serve` runs the HTTP gateway of any application until it receives a signal. */
 import { once } from "node:events";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { Epochs, type AppClient } from "@narses/client";
 import type { Application, ClusterConfig } from "@narses/core";
 import {
@@ -14,6 +13,7 @@ import {
   strangersMayRead,
   strangersMaySubmit,
   tokenAdvice,
+  type Gateway,
   type KeyedTokens,
   type MirrorGatewayOptions,
   type Tokens,
@@ -23,10 +23,12 @@ import { openWithKey, withConnection, type Connection, type Opening } from "../c
 import type { CommandContext, Runner } from "../context.ts";
 import { usage } from "../failure.ts";
 import type { KeptMirror } from "../gateway-mirror.ts";
+import type { ServeSigner } from "../gateway-signer.ts";
 import { addListenOptions, readListenOptions, type ListenFlags } from "../listen-options.ts";
 import { readCluster } from "../locations.ts";
 import { addClusterOptions, examples, integerOption, originList, type ClientFlags } from "../options.ts";
 import { addAppOption, appExample, appOf, type AppFlags, type Product } from "../product.ts";
+import { untilStopped } from "../until-stopped.ts";
 
 interface ServeFlags extends ClientFlags, AppFlags, ListenFlags {
   readonly behindProxy?: boolean;
@@ -39,9 +41,6 @@ interface ServeFlags extends ClientFlags, AppFlags, ListenFlags {
 
 /** Each connection of the gateway may wait for a forwarded bundle, or for a call to every replica. */
 const CALLS_MAX = 4_096;
-
-/** How often the gateway looks whether a plan has closed its cluster to strangers. */
-const CLOSED_POLL_MS = 500;
 
 const NO_TOKENS: Tokens = { roleOf: () => undefined };
 
@@ -96,13 +95,14 @@ const needsToken = (cluster: ClusterConfig, { forwardOnly }: ServeFlags): boolea
 
 interface Running {
   readonly url: string;
-  readonly epochs: Epochs;
+  readonly connection: Connection;
   readonly ownTokens: OwnToken | undefined;
 }
 
 /** Prints the address, and a token as soon as callers need one. It resolves when the gateway must stop. */
 async function announce({ output, signal }: CommandContext, flags: ServeFlags, running: Running): Promise<void> {
-  const { url, epochs, ownTokens } = running;
+  const { url, connection, ownTokens } = running;
+  const { epochs } = connection;
   const { clusterId } = epochs;
   const tokenIfNeeded = (): string | undefined =>
     needsToken(epochs.current.cluster, flags) ? ownTokens?.make(output.note) : undefined;
@@ -110,12 +110,12 @@ async function announce({ output, signal }: CommandContext, flags: ServeFlags, r
   let token = tokenIfNeeded();
   const ready = `ready ${url} (cluster ${clusterId}); ${url}/openapi.json lists the routes`;
   output.result({ ready: true, url, clusterId, token }, token === undefined ? ready : `${ready}\n${adviceOn(token)}`);
-  while (!signal.aborted) {
-    await delay(CLOSED_POLL_MS, undefined, { signal }).catch(() => undefined);
-    if (token !== undefined) continue;
+  // A plan may close the cluster to strangers while the gateway runs.
+  await untilStopped(connection, signal, () => {
+    if (token !== undefined) return;
     token = tokenIfNeeded();
     if (token !== undefined) output.note(adviceOn(token));
-  }
+  });
 }
 
 async function serve(context: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
@@ -134,22 +134,22 @@ async function serve(context: CommandContext, flags: ServeFlags, product: Produc
     const state = stateOf(flags);
     const journal = forwardOnly ? undefined : await KeyJournal.open(state, epochs.clusterId, note);
     let mirror: KeptMirror | undefined;
+    let signer: ServeSigner | undefined;
+    let gateway: Gateway | undefined;
     try {
-      const signer = forwardOnly
-        ? undefined
-        : await signerOf(connection, { flags, opening, journal, tokens, ownTokens });
+      signer = forwardOnly ? undefined : await signerOf(connection, { flags, opening, journal, tokens, ownTokens });
       // A restored cluster has another id, and must not find the state of the lost one.
       const directory = join(state, `mirror-${epochs.clusterId.slice(0, 16)}`);
       mirror = flags.mirror === true ? await mirrorOf(connection, flags, opening, directory) : undefined;
       const callerOf = (token?: string): Promise<Uint8Array | undefined> => Promise.resolve(signer?.publicKeyOf(token));
       const ownMirror = mirror && { ...mirror, callerOf };
       const options: MirrorGatewayOptions = { ...listening, note, signer, ownMirror, connection: () => connection };
-      const gateway = await startGateway(options);
+      gateway = await startGateway(options);
       await Promise.race([mirror?.tried, signal.aborted || once(signal, "abort")]);
-      await announce(context, flags, { url: gateway.url, epochs, ownTokens });
-      await gateway.close();
-      await signer?.close();
+      await announce(context, flags, { url: gateway.url, connection, ownTokens });
     } finally {
+      await gateway?.close();
+      await signer?.close();
       await mirror?.close();
       await journal?.close();
     }

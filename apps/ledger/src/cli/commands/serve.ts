@@ -1,5 +1,4 @@
 /** `serve` runs the HTTP gateway and the explorer page until it receives a signal. */
-import { once } from "node:events";
 import { dirname, join } from "node:path";
 import {
   addClusterOptions,
@@ -11,6 +10,7 @@ import {
   readListenOptions,
   strangersMaySubmit,
   tokenAdvice,
+  untilStopped,
   type ClientFlags,
   type Command,
   type CommandContext,
@@ -62,8 +62,7 @@ async function serve(
         const advice = tokenAdvice(token, `${url}/api/v1/summary`);
         context.output.result({ ready: true, url, page: withToken, token }, `ready ${withToken}\n${advice}`);
       }
-      if (!context.signal.aborted) await once(context.signal, "abort");
-      await gateway.close();
+      await untilStopped(connection, context.signal).finally(() => gateway.close());
     },
   );
   return undefined;
