@@ -37,6 +37,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "paxos",
     "raft",
     "storage/portable",
+    "storage/input-file",
     "network/frames",
     "execution",
     "client",
@@ -99,6 +100,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 /** Additional entries of packages, for importers that must not load everything in the main entry. */
 const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "storage/portable",
+  "storage/input-file",
   "network/frames",
   "lab/load",
   "connect/anywhere",

@@ -175,6 +175,7 @@ export const SECTIONS: readonly Section[] = [
       "error-codes",
       "metrics",
       "limits",
+      "input-files",
       "proof-formats",
       "payment-formats",
       "gateway-socket",

@@ -25,7 +25,7 @@ export {
   stepsText,
   type OpenStep,
 } from "./change/open-steps.ts";
-export { readPlan, signatureList, writePlan, type Plan } from "./change/plan-file.ts";
+export { PLAN_FILE_BYTES_MAX, readPlan, signatureList, writePlan, type Plan } from "./change/plan-file.ts";
 export { planChange } from "./change/plan.ts";
 export { quorumText } from "./change/quorum-check.ts";
 export { describePlan, reviewPlan, signPlan } from "./change/sign.ts";
@@ -53,7 +53,6 @@ export {
   type ReplicaState,
 } from "./cluster/replica-report.ts";
 export { replicasWithOtherPlans, waitingPlansIn } from "./cluster/waiting-plans.ts";
-export { readJsonFile } from "./json-file.ts";
 export { loadKey, type LoadedKey } from "./keys.ts";
 export { taskOf, type AdminOptions, type ChangeOptions } from "./options.ts";
 export { saveSnapshot, type SavedSnapshot } from "./snapshot/save.ts";

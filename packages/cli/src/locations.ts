@@ -2,13 +2,15 @@
 import { existsSync, readdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { ClusterConfig } from "@narses/core";
+import { readJsonFile } from "@narses/storage/input-file";
 import { CommandError, EXIT } from "./failure.ts";
-import { readJsonFile } from "@narses/admin";
 import { clusterPath, type ClientFlags } from "./options.ts";
 
 /** The most directory entries that are searched. */
 const ENTRIES_MAX = 1_000;
 const NAMED_MAX = 8;
+/** No valid replica.json or key file is larger. */
+const PEEKED_BYTES_MAX = 1 << 20;
 
 /** Subdirectories of `directory` that hold `file`, in order of name. */
 function holding(directory: string, file: string): readonly string[] {
@@ -38,7 +40,7 @@ export interface HomePaths {
 export function peekAtHome(home: string): HomePaths {
   let file: Readonly<Record<string, unknown>>;
   try {
-    file = (readJsonFile(join(home, "replica.json")) ?? {}) as typeof file;
+    file = (readJsonFile(join(home, "replica.json"), PEEKED_BYTES_MAX) ?? {}) as typeof file;
   } catch {
     file = {};
   }
@@ -54,7 +56,7 @@ export function peekAtHome(home: string): HomePaths {
 /** Returns the public key that a key file names, or undefined if the file cannot be read. It needs no passphrase. */
 export function publicKeyIn(path: string): unknown {
   try {
-    return (readJsonFile(path) as { readonly publicKey?: unknown } | null)?.publicKey;
+    return (readJsonFile(path, PEEKED_BYTES_MAX) as { readonly publicKey?: unknown } | null)?.publicKey;
   } catch {
     return undefined;
   }

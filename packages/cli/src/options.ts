@@ -1,6 +1,6 @@
 /** Options that several commands share, and the reading of their values. */
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { readInputFile } from "@narses/storage/input-file";
 import { InvalidArgumentError, Option, type Command } from "commander";
 import { CommandError, EXIT } from "./failure.ts";
 
@@ -81,6 +81,9 @@ export const clusterPath = (flags: Pick<ClientFlags, "dir" | "cluster">): string
 export const keyPath = (flags: Pick<ClientFlags, "dir" | "key">): string =>
   flags.key ?? join(flags.dir ?? ".", "admin.key");
 
+/** A larger file is not taken for that of a passphrase. */
+const PASSPHRASE_FILE_BYTES_MAX = 1 << 20;
+
 /**
  * Reads the passphrase from the file's first line. Returns undefined if no file is given.
  * @throws CommandError when the file cannot be read or the line is empty.
@@ -89,12 +92,12 @@ export function readPassphrase(file: string | undefined): string | undefined {
   if (file === undefined) return undefined;
   let text: string;
   try {
-    text = readFileSync(file, "utf8");
+    text = readInputFile(file, PASSPHRASE_FILE_BYTES_MAX).toString();
   } catch (error) {
     throw new CommandError(
       "PASSPHRASE_FILE",
       EXIT.setup,
-      `--passphrase-file: ${error instanceof Error ? error.message : String(error)}`,
+      `--passphrase-file ${file}: ${error instanceof Error ? error.message : String(error)}`,
       {
         field: "passphrase-file",
         file,

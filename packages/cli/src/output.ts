@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { Writable } from "node:stream";
 import { styleText } from "node:util";
 import { toJson } from "@narses/gateway";
-import { failureOf, refusalOf, type Exit } from "./failure.ts";
+import { failureOf, refusalOf, type Exit, type Failure } from "./failure.ts";
 import { runbookOf } from "./runbooks.ts";
 
 /** A colour or emphasis for terminal output. */
@@ -57,6 +57,26 @@ export { toJson };
 
 /** A long result is written in pieces of about this many characters. */
 const PIECE_LENGTH = 1 << 16;
+
+/** An error may quote its input, so a longer text in it loses its middle. */
+const ERROR_TEXT_LENGTH_MAX = 10_000;
+
+function shortened(text: string): string {
+  if (text.length <= ERROR_TEXT_LENGTH_MAX) return text;
+  const kept = ERROR_TEXT_LENGTH_MAX / 2;
+  return `${text.slice(0, kept)} … (${text.length - 2 * kept} characters left out) … ${text.slice(-kept)}`;
+}
+
+function shortFailureOf(error: unknown): Failure {
+  const failure = failureOf(error);
+  // A refusal is a result, and a receipt that could not be saved has no other copy.
+  if (refusalOf(error) !== undefined || failure.data["receipt"] !== undefined) return failure;
+  const fields = Object.entries(failure.data).map(([name, value]): [string, unknown] => [
+    name,
+    typeof value === "string" ? shortened(value) : value,
+  ]);
+  return { ...failure, message: shortened(failure.message), data: Object.fromEntries(fields) };
+}
 
 /** Creates an `Output` on the given streams. It uses colours only on a terminal, and respects NO_COLOR and TERM. */
 export function createOutput({ json, stdout, stderr, env }: OutputOptions): Output {
@@ -116,7 +136,7 @@ export function createOutput({ json, stdout, stderr, env }: OutputOptions): Outp
     },
     fail: (error) => {
       clear();
-      const { code, message, exit, data } = failureOf(error);
+      const { code, message, exit, data } = shortFailureOf(error);
       stderr.write(
         json
           ? `${toJson({ error: { code, message, exit, data } })}\n`

@@ -29,6 +29,7 @@ export {
   parseSingleToken,
   parseTokens,
   readTokenFile,
+  readTokenText,
   readTokens,
   type KeyedTokens,
   type TokenRole,

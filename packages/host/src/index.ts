@@ -5,6 +5,7 @@ export { restoreCluster, restoreHome, type NewClusterOptions, type RestoredHome 
 export { saveSnapshot, type SnapshotInfo, type SnapshotOptions, type SnapshotProgress } from "./backup/save.ts";
 export { certifiedBlock, lastLogged, runningSource, stoppedSource, type StateSource } from "./backup/source.ts";
 export { verifySnapshot } from "./backup/verify.ts";
+export { MEMBER_FILE_BYTES_MAX } from "./home/member-file.ts";
 export { CLUSTER_FILE_BYTES_MAX, loadCluster, parseCluster } from "./home/cluster-file.ts";
 export {
   createCluster,

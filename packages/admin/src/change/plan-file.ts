@@ -6,8 +6,11 @@ import { AdminError, fromHex, REPLICAS_MAX, toHex, type ClusterConfig, type Dige
 import { changeTo, termsOf, withExpiry, withPredecessor, type ClusterChange } from "@narses/client";
 import { writeSynced } from "@narses/storage";
 import { parseCluster, trialOf } from "@narses/host";
+import { readJsonFile } from "@narses/storage/input-file";
 import * as z from "zod";
-import { readJsonFile } from "../json-file.ts";
+
+/** A larger plan, or decision to abandon an operation, is refused. */
+export const PLAN_FILE_BYTES_MAX: number = 32 << 20;
 
 export const signatureList: z.ZodType<{ key: string; signature: string }[]> = z.array(
   z.strictObject({ key: z.string().regex(/^[0-9a-f]{64}$/), signature: z.string().regex(/^[0-9a-f]{128}$/) }),
@@ -84,14 +87,14 @@ export async function readPlan(file: string): Promise<Plan> {
     });
   let json: unknown;
   try {
-    json = readJsonFile(file);
+    json = readJsonFile(file, PLAN_FILE_BYTES_MAX);
   } catch (error) {
     if (!/^[0-9a-f]{64}$/i.test(file)) throw invalid(error instanceof Error ? error.message : String(error));
     const problem = `${file} is a plan's ID, but the plan's file is needed here; \`cluster approve\` takes an ID`;
     throw new AdminError("PLAN_INVALID", "invalid", problem, { file });
   }
   const parsed = (Object.hasOwn(json ?? {}, "steps") ? several : single).safeParse(json);
-  if (!parsed.success) throw invalid(z.prettifyError(parsed.error));
+  if (!parsed.success) throw invalid(z.prettifyError({ issues: parsed.error.issues.slice(0, 1) }));
   const read = (list: z.infer<typeof signatureList>): ClusterChange["signatures"] =>
     list.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
   const { clusterId, expires } = parsed.data;

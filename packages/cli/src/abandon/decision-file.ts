@@ -3,7 +3,8 @@ import { parseAbandonment, type Abandonment, type AbandonRequest, type ClusterCh
 import { fromHex, toHex, type Digest } from "@narses/core";
 import { writeSynced } from "@narses/storage";
 import * as z from "zod";
-import { readJsonFile, signatureList } from "@narses/admin";
+import { PLAN_FILE_BYTES_MAX, signatureList } from "@narses/admin";
+import { readJsonFile } from "@narses/storage/input-file";
 import { CommandError, EXIT } from "../failure.ts";
 
 const schema = z.strictObject({
@@ -41,7 +42,7 @@ export function readDecision(
     });
   let json: unknown;
   try {
-    json = readJsonFile(file);
+    json = readJsonFile(file, PLAN_FILE_BYTES_MAX);
   } catch (error) {
     throw invalid(error instanceof Error ? error.message : String(error));
   }

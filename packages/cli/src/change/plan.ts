@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { AppClient } from "@narses/client";
 import { rulesFolderOf, type ReplicaInfo } from "@narses/core";
-import { clientKeysOf, loadMember, type MemberFile } from "@narses/host";
+import { MEMBER_FILE_BYTES_MAX, clientKeysOf, loadMember, type MemberFile } from "@narses/host";
 import {
   approvalsOfSteps,
   bringsReplica,
@@ -15,12 +15,12 @@ import {
   openSteps,
   planChange,
   quorumText,
-  readJsonFile,
   reportsOf,
   waitingPlansIn,
   writePlan,
   type Goal,
 } from "@narses/admin";
+import { readJsonFile } from "@narses/storage/input-file";
 import { EVERY_REPLICA } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, usage } from "../failure.ts";
@@ -44,7 +44,7 @@ export interface PlanningFlags extends Omit<Goal, "admins" | "app" | "leaving">,
 async function readMember(file: string, flag: string): Promise<ReplicaInfo | MemberFile> {
   let json: ReplicaInfo;
   try {
-    json = (readJsonFile(file) ?? {}) as ReplicaInfo;
+    json = (readJsonFile(file, MEMBER_FILE_BYTES_MAX) ?? {}) as ReplicaInfo;
   } catch (error) {
     throw usage(`--${flag} ${file}: ${(error as Error).message}; \`member new\` writes the file`, flag);
   }

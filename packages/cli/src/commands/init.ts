@@ -1,9 +1,9 @@
 /** `init`: keys, cluster file and a home directory for each replica. */
-import { readFileSync } from "node:fs";
 import { Option, type Command } from "commander";
 import { CLIENTS_CHOICES, READS_CHOICES, REPLICAS_MAX, type ClusterConfig, type EngineName } from "@narses/core";
 import type { CreateClusterOptions } from "@narses/host";
 import { parseExactJson } from "@narses/gateway";
+import { readJsonText } from "@narses/storage/input-file";
 import { CommandError, EXIT } from "../failure.ts";
 import { reportInit } from "../founding/report.ts";
 import { BUILT_IN_APP, foundingRules } from "../founding/rules.ts";
@@ -32,20 +32,18 @@ interface OwnFlags extends InitFlags, AppFlags {
   readonly genesis?: string;
 }
 
+/** A larger genesis would leave too little of a cluster file for its links. */
+const GENESIS_FILE_BYTES_MAX = 256 << 20;
+
 function readGenesis(file: string): unknown {
+  const refuse = (problem: string): CommandError =>
+    new CommandError("CONFIG_INVALID", EXIT.setup, `--genesis ${file}: ${problem}`, { field: "genesis", file });
+  const text = readJsonText(file, GENESIS_FILE_BYTES_MAX, refuse);
   try {
-    return parseExactJson(readFileSync(file, "utf8").replace(/^\uFEFF/, ""));
+    return parseExactJson(text);
   } catch (error) {
-    if (error instanceof RangeError)
-      throw new CommandError("CONFIG_INVALID", EXIT.setup, `--genesis ${file}: ${error.message}`, {
-        field: "genesis",
-        file,
-      });
-    if (!(error instanceof SyntaxError)) throw error;
-    throw new CommandError("CONFIG_INVALID", EXIT.setup, `--genesis ${file}: is not JSON: ${error.message}`, {
-      field: "genesis",
-      file,
-    });
+    const { message } = error as Error;
+    throw refuse(error instanceof SyntaxError ? `is not JSON: ${message}` : message);
   }
 }
 

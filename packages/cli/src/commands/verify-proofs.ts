@@ -1,7 +1,7 @@
 /** `verify evidence`, `verify state`: proofs in files, checked offline. */
-import { readFileSync, statSync } from "node:fs";
 import { verifyEvidence, verifyStateReceipt } from "@narses/client";
 import { NarsesError } from "@narses/core";
+import { readInputFile } from "@narses/storage/input-file";
 import { EXIT, type Exit } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
@@ -16,15 +16,9 @@ const EVIDENCE_FILE_BYTES_MAX = 64 << 20;
 export async function evidence({ output }: CommandContext, args: Args, flags: ClientFlags): Promise<Exit> {
   const file = argument(args, 0);
   const cluster = await readCluster(flags);
-  const { size } = statSync(file);
-  if (size > EVIDENCE_FILE_BYTES_MAX)
-    throw new NarsesError(
-      "EVIDENCE_INVALID",
-      `${file} has ${size} bytes, but an evidence file has at most ${EVIDENCE_FILE_BYTES_MAX}; ` +
-        "check that you passed the right file",
-      { file, size },
-    );
-  const verified = verifyEvidence(readFileSync(file), cluster);
+  const refuse = (problem: string): NarsesError =>
+    new NarsesError("EVIDENCE_INVALID", `${file} ${problem}; check that you passed the right file`, { file });
+  const verified = verifyEvidence(readInputFile(file, EVIDENCE_FILE_BYTES_MAX, refuse), cluster);
   const text = fields([
     ["evidence", output.style("green", "valid")],
     ["accused", `replica ${verified.accused}, key ${verified.publicKey}`],

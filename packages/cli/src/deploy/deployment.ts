@@ -3,8 +3,9 @@ import { isAbsolute, relative, resolve, sep } from "node:path";
 import { formatAddress, type Address } from "@narses/gateway";
 import type { ClusterConfig } from "@narses/core";
 import type { HomeFiles } from "@narses/host";
+import { readJsonFile } from "@narses/storage/input-file";
+import { MEMBER_FILE_BYTES_MAX, REPLICA_FILE_BYTES_MAX } from "@narses/host";
 import type { AppFlags, Product } from "../product.ts";
-import { readJsonFile } from "@narses/admin";
 
 /** The files that `deploy` copies have the same place in a checkout and in the installed package. */
 export const TEMPLATES: URL = new URL("../../deploy/", import.meta.url);
@@ -146,7 +147,9 @@ export function socketOf(address: string): { readonly host: string; readonly por
 /** Returns the addresses at which others reach a home's replica. A joining replica has them only in its member file. */
 export function addressesOf({ home, joins, cluster, self }: HomeFiles): readonly string[] {
   if (!joins) return cluster.moved?.[self] ?? cluster.replicas[self]?.addresses ?? [];
-  return (readJsonFile(resolve(home, "member.json")) as { readonly addresses: readonly string[] }).addresses;
+  return (
+    readJsonFile(resolve(home, "member.json"), MEMBER_FILE_BYTES_MAX) as { readonly addresses: readonly string[] }
+  ).addresses;
 }
 
 export function isInside(directory: string, path: string): boolean {
@@ -168,4 +171,4 @@ export function pathsOf({
 
 /** Returns a home's replica.json as it is written, with its paths unresolved. */
 export const settingsIn = ({ home }: HomeFiles): Readonly<Record<string, unknown>> =>
-  readJsonFile(resolve(home, "replica.json")) as Record<string, unknown>;
+  readJsonFile(resolve(home, "replica.json"), REPLICA_FILE_BYTES_MAX) as Record<string, unknown>;

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "n
 import { dirname, join, relative, resolve, sep } from "node:path";
 import type { HomeFiles } from "@narses/host";
 import { readSources } from "@narses/rules/sources";
+import { readProjectFile } from "../project-file.ts";
 import { usage } from "../failure.ts";
-import { readJsonFile } from "@narses/admin";
 import { isInside, pathsOf, type HostDeployment, type JobFile } from "./deployment.ts";
 
 type Packages = Readonly<Record<string, { readonly resolved?: string; readonly link?: boolean }>>;
@@ -20,11 +20,7 @@ const CODE = /\.[cm]?[jt]sx?$|\.(node|wasm)$|(^|[\\/])package\.json$/;
 
 /** Returns what package-lock.json lists, or nothing if it cannot be read. */
 export function lockedPackages(): Packages {
-  try {
-    return (readJsonFile("package-lock.json") as { readonly packages?: Packages }).packages ?? {};
-  } catch {
-    return {};
-  }
+  return (readProjectFile("package-lock.json") as { readonly packages?: Packages } | undefined)?.packages ?? {};
 }
 
 function filesIn(path: string, skipped?: string): readonly string[] {

@@ -1,10 +1,10 @@
 /** Turns `--gateway`, `--snapshot` and `--archive` into jobs. Each gets only the files that its own options name. */
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, extname, join, resolve } from "node:path";
-import { readJsonFile } from "@narses/admin";
 import { Epochs } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
 import {
+  readTokenText,
   checkExposure,
   checkServiceExposure,
   isLoopback,
@@ -14,6 +14,9 @@ import {
   type Address,
 } from "@narses/gateway";
 import { linkFileOf, linkFilesBeside, loadCluster, type HomeFiles } from "@narses/host";
+import { readInputFile, readJsonFile } from "@narses/storage/input-file";
+import { KEY_FILE_BYTES_MAX } from "@narses/crypto";
+import { NarsesError } from "@narses/core";
 import type { Command } from "commander";
 import { CommandError, usage } from "../failure.ts";
 import { tlsFilesOf } from "../listen-options.ts";
@@ -37,7 +40,11 @@ interface Setting {
 const commandIn = (group: Command | undefined, name: string): Command | undefined =>
   group?.commands.find((command) => command.name() === name);
 
-export const isEncrypted = (keyPath: string): boolean => readFileSync(keyPath, "utf8").includes('"scrypt"');
+export function isEncrypted(keyPath: string): boolean {
+  const refuse = (problem: string): NarsesError =>
+    new NarsesError("KEY_INVALID", `key file ${keyPath}: ${problem}; correct the path`, { path: keyPath });
+  return readInputFile(keyPath, KEY_FILE_BYTES_MAX, refuse).includes('"scrypt"');
+}
 
 function unlock({ flags }: Setting, options: JobOptions, key: string): void {
   if (options.has("--passphrase-file") || !isEncrypted(key)) return;
@@ -65,7 +72,9 @@ async function addAccess(setting: Setting, options: JobOptions, signs: boolean):
     const reason = signs ? "without --forward-only, this gateway signs requests" : "the cluster admits only known keys";
     throw options.refuse(`${reason}; make a key for it with \`key new\`, and add --key FILE within the quotes`);
   }
-  const { kind, publicKey = "" } = (readJsonFile(options.existing(key)) ?? {}) as Partial<Record<string, string>>;
+  const refuseKey = (problem: string): Error => options.refuse(`${key} ${problem}; make a key with \`key new\``);
+  const keyFile = readJsonFile(options.existing(key), KEY_FILE_BYTES_MAX, refuseKey);
+  const { kind, publicKey = "" } = (keyFile ?? {}) as Partial<Record<string, string>>;
   if (kind !== "client") throw options.refuse(`${key} is not the key of a client; make one with \`key new\``);
   if (current.cluster.clients === "listed" && !current.cluster.clientKeys.includes(publicKey)) {
     const advice = `admit it with \`cluster plan --admit ${publicKey}\`, or add --cluster with a newer cluster file`;
@@ -180,7 +189,7 @@ async function httpGateway(setting: Setting, options: JobOptions, index: number)
     const name = basename(source);
     if (platform === "systemd") return { name, source, path: source };
     const isBeside = dirname(source) === resolve(tokens ?? "", "..") && /^[\w.-]+\.key$/.test(name);
-    if (isBeside && !readFileSync(tokens ?? "", "utf8").includes(source))
+    if (isBeside && !readTokenText(tokens ?? "").includes(source))
       return { name, source, path: `${JOB_FILES}/${name}` };
     throw options.refuse(`a container would not find ${source}; keep it beside ${tokens}, and write it as NAME.key`);
   });

@@ -1,7 +1,7 @@
 /** Finds the source from which this program was installed, as a dependency specifier for package.json. */
 import { basename, dirname, isAbsolute, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { readJsonFile } from "@narses/admin";
+import { readProjectFile } from "../project-file.ts";
 
 interface Manifest {
   readonly name?: string;
@@ -9,15 +9,7 @@ interface Manifest {
   readonly devDependencies?: { readonly narses?: string };
 }
 
-function readJson(path: string): unknown {
-  try {
-    return readJsonFile(path);
-  } catch {
-    return undefined; // A file that is missing or damaged names no source.
-  }
-}
-
-const manifestIn = (directory: string): Manifest => readJson(join(directory, "package.json")) ?? {};
+const manifestIn = (directory: string): Manifest => readProjectFile(join(directory, "package.json")) ?? {};
 
 /** Returns the directory and all that are above it. */
 const upFrom = (directory: string): readonly string[] =>
@@ -25,7 +17,7 @@ const upFrom = (directory: string): readonly string[] =>
 
 /** Returns the source that npm recorded for `narses`. `modules` is the node_modules directory. */
 function notedBy(modules: string): string | undefined {
-  const lock = readJson(join(modules, ".package-lock.json")) as
+  const lock = readProjectFile(join(modules, ".package-lock.json")) as
     | { readonly packages?: Readonly<Record<string, { readonly resolved?: string }>> }
     | undefined;
   return lock?.packages?.["node_modules/narses"]?.resolved;

@@ -4,15 +4,17 @@
  */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { readJsonFile } from "@narses/storage/input-file";
+import { CLUSTER_FILE_BYTES_MAX } from "@narses/host";
 import type { Product } from "../product.ts";
-import { readJsonFile } from "@narses/admin";
 
 /** "unsigned" means that the `recovery.json` beside the cluster file has no signature. */
 export type Approval = "unsigned" | "unchecked";
 
 export function approvalBeside(clusterFile: string): Approval {
   try {
-    const { signatures } = readJsonFile(join(dirname(clusterFile), "recovery.json")) as { readonly signatures: object };
+    const path = join(dirname(clusterFile), "recovery.json");
+    const { signatures } = readJsonFile(path, CLUSTER_FILE_BYTES_MAX) as { readonly signatures: object };
     return Object.keys(signatures).length === 0 ? "unsigned" : "unchecked";
   } catch {
     return "unchecked"; // `recover verify` explains a missing or damaged file.

@@ -32,7 +32,7 @@ export function checked<Value>(source: string, parse: () => Value): Value {
   try {
     return parse();
   } catch (error) {
-    if (!(error instanceof AppRejection || error instanceof SyntaxError)) throw error;
+    if (!(error instanceof AppRejection)) throw error;
     throw usage(`${source}: ${error.message}`, "grant");
   }
 }

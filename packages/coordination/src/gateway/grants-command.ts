@@ -1,5 +1,5 @@
 /** `grants`: shows the parties' rights and the quota, and changes them with the approval of f + 1 replicas. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { toHex } from "@narses/core";
 import { loadHome, loadMember, type MemberFile } from "@narses/host";
 import {
@@ -20,6 +20,7 @@ import {
   type Connection,
   type Runner,
 } from "@narses/cli";
+import { readJsonFile } from "@narses/storage/input-file";
 import { fingerprintOf, signingInput, type Approval, type Electorate } from "../machine/approvals.ts";
 import { BACKLOG_VERSION, behavioursOf } from "../machine/behaviours.ts";
 import { lifetimesOf, parseGrants, type Grants, type GrantTerms } from "../machine/grants.ts";
@@ -73,9 +74,12 @@ function grantsText(grants: Grants, inForce: Grants, terms: GrantTerms): string 
   return lines.map(visible).join("\n");
 }
 
+/** A larger proposal is refused. */
+const PROPOSAL_FILE_BYTES_MAX = 1 << 20;
+
 function readProposal(file: string, terms: GrantTerms): Grants {
-  const text = readFileSync(file, "utf8").replace(/^\uFEFF/, "");
-  return checked(file, () => parseGrants(JSON.parse(text), terms));
+  const json = readJsonFile(file, PROPOSAL_FILE_BYTES_MAX, (problem) => usage(`${file}: ${problem}`, "grant"));
+  return checked(file, () => parseGrants(json, terms));
 }
 
 function show({ output, connection, grants, ballot, power, program, terms }: Run, [file]: Args): void {

@@ -1,8 +1,8 @@
 /** Reads TLS certificates, and gives a running server the new ones when their files change. */
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { createSecureContext } from "node:tls";
 import { NarsesError, unawaited } from "@narses/core";
+import { readInputFile } from "@narses/storage/input-file";
 
 /** A changed certificate or admin token takes effect within this time. */
 export const CREDENTIALS_POLL_MS = 2_000;
@@ -40,7 +40,11 @@ export function checked<T>(file: string, advice: string, make: () => T): T {
   }
 }
 
-const read = (file: string): string => checked(file, "cannot be read", () => readFileSync(file, "utf8"));
+/** A larger certificate, key or list of authorities is refused. */
+const PEM_FILE_BYTES_MAX = 4 << 20;
+
+const read = (file: string): string =>
+  checked(file, "cannot be read", () => readInputFile(file, PEM_FILE_BYTES_MAX).toString());
 const parse = (file: string, text: string): X509Certificate =>
   checked(file, "pass a certificate in PEM", () => new X509Certificate(text));
 

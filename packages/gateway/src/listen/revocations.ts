@@ -2,10 +2,13 @@
  * Refuses revoked certificates by their serial numbers, as etcd does. OpenSSL's own check needs a current list from every
  * authority of a chain, so a list that has expired would lock out all clients.
  */
-import { readFileSync } from "node:fs";
 import type { TLSSocket } from "node:tls";
 import type { Logger } from "@narses/core";
+import { readInputFile } from "@narses/storage/input-file";
 import { checked } from "./certificates.ts";
+
+/** A larger list of revoked certificates is refused. */
+const REVOCATION_FILE_BYTES_MAX = 64 << 20;
 
 const INTEGER = 0x02;
 const SEQUENCE = 0x30;
@@ -86,7 +89,7 @@ export class Revocations {
 
   #read(): boolean {
     return checked(this.#file, "pass a certificate revocation list in PEM or DER", () => {
-      const contents = readFileSync(this.#file);
+      const contents = readInputFile(this.#file, REVOCATION_FILE_BYTES_MAX);
       if (this.#contents?.equals(contents) === true) return false;
       this.#serials = serialsIn(contents);
       this.#contents = contents;

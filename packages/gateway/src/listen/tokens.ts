@@ -3,9 +3,10 @@
  * gateway may use all of it.
  */
 import { timingSafeEqual } from "node:crypto";
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { CommandError, EXIT } from "@narses/core";
+import { readInputFile } from "@narses/storage/input-file";
 import { CREDENTIALS_POLL_MS } from "./certificates.ts";
 import { createTicketCheck, hashOf, isTicketOf } from "./tickets.ts";
 
@@ -23,6 +24,8 @@ const TOKEN_ROLES = Object.keys(RANKS) as readonly TokenRole[];
 const TOKEN_LENGTH_MIN = 24;
 /** The most tokens in one file. A server does not start with more. */
 const TOKENS_MAX = 1_000;
+/** A larger file of tokens is refused. */
+const TOKEN_FILE_BYTES_MAX = 4 << 20;
 
 /** The access tokens of a gateway. */
 export interface Tokens {
@@ -68,11 +71,14 @@ export function readTokens(path: string): Tokens {
   return readTokenFile(path, { withKeys: false });
 }
 
+export const readTokenText = (path: string, refuse?: Refuse): string =>
+  readInputFile(path, TOKEN_FILE_BYTES_MAX, refuse).toString();
+
 /** A server that does not sign with the keys of tokens must refuse them, or its users would share one identity. */
 export function readTokenFile(path: string, { withKeys }: { readonly withKeys: boolean }): KeyedTokens {
   const refuse = (problem: string): CommandError =>
     new CommandError("TOKENS_INVALID", EXIT.setup, `--tokens ${path}: ${problem}`, { field: "tokens", path });
-  const text = readFileSync(path, "utf8");
+  const text = readTokenText(path, refuse);
   if (process.platform !== "win32" && (statSync(path).mode & 0o007) !== 0)
     throw refuse("every user of this machine can read the file; restrict it with chmod 600");
   // A pipe can be read only once.
@@ -90,7 +96,7 @@ function listedIn(path: string): (line: TokenLine) => boolean {
     if (performance.now() - readMs >= CREDENTIALS_POLL_MS) {
       readMs = performance.now();
       try {
-        const lines = readFileSync(path, "utf8").split(/\r?\n/).map(wordsOf);
+        const lines = readTokenText(path).split(/\r?\n/).map(wordsOf);
         listed = new Set(lines.map(([name, token = ""]) => `${name} ${hashOf(token).toHex()}`));
       } catch {
         listed = new Set();

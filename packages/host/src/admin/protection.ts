@@ -1,5 +1,4 @@
 /** Decides who may use the admin endpoint: a client with the token, or with a certificate from the trusted authority. */
-import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { NarsesError } from "@narses/core";
 import {
@@ -9,6 +8,7 @@ import {
   isLoopback,
   parseSingleToken,
   parseTokens,
+  readTokenText,
   readCertificate,
   type CertificateFiles,
   type Tokens,
@@ -24,7 +24,7 @@ export interface AdminProtection {
 
 function readAdminTokens(file: string): Tokens {
   try {
-    const text = readFileSync(file, "utf8");
+    const text = readTokenText(file);
     const advice = "The file may instead hold only a token of at least 24 characters";
     return parseSingleToken(text) ?? parseTokens(text, (problem) => new RangeError(`${problem}. ${advice}`));
   } catch (error) {

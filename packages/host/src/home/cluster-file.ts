@@ -2,7 +2,6 @@
  * Reads and validates the cluster file, the JSON configuration that all replicas and clients must share. An unknown
  * field is an error, except for the parameters that a client may skip.
  */
-import { readFile } from "node:fs/promises";
 import {
   checkCluster,
   DEFAULT_PARAMETERS,
@@ -24,11 +23,31 @@ import {
   type VerifyingKey,
 } from "@narses/core";
 import { verifyingKey } from "@narses/crypto";
+import { readJsonFile } from "@narses/storage/input-file";
 import * as z from "zod";
 import { continuedBy, linkFilesBeside, type LinkFile } from "./link-files.ts";
 
 /** A cluster file with its links is read up to this size. No string in Node is longer, so no command writes more. */
 export const CLUSTER_FILE_BYTES_MAX: number = 512 << 20;
+
+/** Checks a list only up to its first wrong element. The problems of a million elements would fill the memory. */
+function untilFirstProblem<List extends z.ZodArray>(list: List): z.ZodType<z.output<List>> {
+  return z.preprocess((value) => {
+    if (!Array.isArray(value)) return value;
+    const wrong = value.findIndex((element) => !z.safeParse(list.element, element).success);
+    return wrong === -1 ? value : value.slice(0, wrong + 1);
+  }, list);
+}
+
+const addressList = untilFirstProblem(z.array(z.string().min(1)));
+const keyList = untilFirstProblem(z.array(z.string()));
+export const linkList: z.ZodType<string[]> = untilFirstProblem(z.array(z.base64()));
+const replicaSchema = z.strictObject({
+  id: z.int().min(0).max(255),
+  publicKey: z.string(),
+  networkKey: z.string(),
+  addresses: addressList,
+});
 
 const parameterNames = Object.keys(PARAMETER_DEFAULTS) as (keyof Parameters)[];
 const parameters = z.strictObject(
@@ -51,33 +70,24 @@ const schema = z.strictObject({
   epoch: z.int().min(0).max(0xffff_ffff).default(0),
   f: z.int().min(0),
   signatureSuite: z.literal(SIGNATURE_SUITE).default(SIGNATURE_SUITE),
-  replicas: z
-    .array(
-      z.strictObject({
-        id: z.int().min(0).max(255),
-        publicKey: z.string(),
-        networkKey: z.string(),
-        addresses: z.array(z.string().min(1)),
-      }),
-    )
-    .min(1),
+  replicas: untilFirstProblem(z.array(replicaSchema).min(1)),
   clients: z.enum(["open", "listed"]).default("open"),
-  clientKeys: z.array(z.string()).default([]),
+  clientKeys: keyList.default([]),
   reads: z.enum(READS_CHOICES).default("open"),
-  admins: z.strictObject({ threshold: z.int(), keys: z.array(z.string()) }).optional(),
+  admins: z.strictObject({ threshold: z.int(), keys: keyList }).optional(),
   appVersion: z.int().optional(),
   appHash: z.string().optional(),
   parameters: parameters.default({}),
   genesis: z.json().default(null),
-  moved: z.record(z.string(), z.array(z.string().min(1))).optional(),
-  links: z.array(z.base64()).optional(),
+  moved: z.record(z.string(), addressList).optional(),
+  links: linkList.optional(),
 });
 
 const linkFileSchema: z.ZodType<LinkFile> = z.strictObject({
   version: z.literal(1),
   clusterId: z.string(),
   after: z.int().min(0),
-  links: z.array(z.base64()),
+  links: linkList,
 });
 
 const invalid = (source: string, problem: string, field?: string, cause?: unknown): NarsesError =>
@@ -198,24 +208,14 @@ export const replicaKeysOf = (cluster: ClusterConfig): readonly VerifyingKey[] =
  * @throws NarsesError CONFIG_INVALID if the file is missing, unreadable, too large or not JSON.
  */
 export async function readJson(path: string, bytesMax: number): Promise<unknown> {
-  let text: string;
   try {
-    text = await readFile(path, "utf8");
+    return readJsonFile(path, bytesMax, (problem) => invalid(path, `${problem}; correct the file or the path`));
   } catch (error) {
-    const missing = (error as NodeJS.ErrnoException).code === "ENOENT";
-    const reason = error instanceof Error ? error.message : String(error);
-    throw invalid(
-      path,
-      missing ? "there is no such file; create it, or correct the path" : `cannot be read: ${reason}`,
-      undefined,
-      error,
-    );
-  }
-  if (text.length > bytesMax) throw invalid(path, `has ${text.length} characters, but at most ${bytesMax} are allowed`);
-  try {
-    return JSON.parse(text.replace(/^\uFEFF/, ""));
-  } catch (error) {
-    throw invalid(path, `is not JSON: ${error instanceof Error ? error.message : String(error)}`, undefined, error);
+    if (error instanceof NarsesError) throw error;
+    const { code, message } = error as NodeJS.ErrnoException;
+    const problem =
+      code === "ENOENT" ? "there is no such file; create it, or correct the path" : `cannot be read: ${message}`;
+    throw invalid(path, problem, undefined, error);
   }
 }
 

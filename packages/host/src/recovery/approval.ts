@@ -21,7 +21,7 @@ import { verifyingKey } from "@narses/crypto";
 import { replaceFile } from "@narses/storage";
 import { DOMAIN } from "@narses/wire";
 import * as z from "zod";
-import { CLUSTER_FILE_BYTES_MAX, loadCluster, readJson, shapeError } from "../home/cluster-file.ts";
+import { CLUSTER_FILE_BYTES_MAX, linkList, loadCluster, readJson, shapeError } from "../home/cluster-file.ts";
 import { json } from "../home/create-cluster.ts";
 import { followFile } from "../home/epochs-file.ts";
 
@@ -30,7 +30,7 @@ const schema = z.strictObject({
   version: z.literal(1),
   clusterId: hex32,
   /** The old cluster's epoch links: the signed proofs that lead from its first epoch to its last. */
-  links: z.array(z.base64()),
+  links: linkList,
   /** The signatures, by public key. */
   signatures: z.record(hex32, z.string().regex(/^[0-9a-f]{128}$/)),
 });

@@ -1,5 +1,6 @@
 /** The commands `replay FILE`, which runs a scenario, and `minimise SEED`, which makes one from a failing seed. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
+import { readJsonText } from "@narses/storage/input-file";
 import { drawChart } from "../chart/chart.ts";
 import { LEGEND } from "../format/format.ts";
 import { minimise } from "../minimise/minimise.ts";
@@ -12,6 +13,7 @@ import { EXIT, type ExitCode } from "./exit.ts";
 import { PROGRAM } from "./program.ts";
 import type { ChartFlags } from "./run.ts";
 import type { Depth } from "../base/depth.ts";
+import { ToolError } from "./tool-error.ts";
 
 export interface ReplayFlags {
   readonly file: string;
@@ -23,9 +25,12 @@ export interface ReplayFlags {
 }
 
 const LINES_MAX = 1_000_000;
+/** A larger scenario is refused. */
+const SCENARIO_FILE_BYTES_MAX = 256 << 20;
 
 export async function replayFile({ file, appPath, lines, chart, print }: ReplayFlags): Promise<ExitCode> {
-  const scenario = parseScenario(readFileSync(file, "utf8"), file);
+  const refuse = (problem: string): ToolError => new ToolError("SCENARIO_INVALID", `${file} ${problem}`);
+  const scenario = parseScenario(readJsonText(file, SCENARIO_FILE_BYTES_MAX, refuse), file);
   print(`scenario: ${scenario.title}`);
   for (const line of describePlan(scenario.plan)) print(line);
   const module = appPath ?? scenario.app;

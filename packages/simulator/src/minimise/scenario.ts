@@ -72,7 +72,7 @@ export function parseScenario(text: string, name: string): Scenario {
   if (value.format !== SCENARIO_FORMAT && value.format !== FORMAT_BY_COMPONENT) {
     throw new ToolError(
       "SCENARIO_INVALID",
-      `${name} has the format ${String(value.format)}, but this version replays ${SCENARIO_FORMAT}`,
+      `${name} has the format ${String(value.format).slice(0, 100)}, but this version replays ${SCENARIO_FORMAT}`,
     );
   }
   if (value.plan === undefined || value.decisions === undefined || value.expect === undefined)

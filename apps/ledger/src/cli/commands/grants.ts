@@ -1,5 +1,5 @@
 /** `grants plan | show | approve` gives each party its prefixes and its quota of accounts. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { loadMember } from "@narses/host";
 import { visible } from "@narses/admin";
 import {
@@ -18,6 +18,7 @@ import {
   type CommandContext,
   type Runner,
 } from "@narses/cli";
+import { readJsonFile } from "@narses/storage/input-file";
 import * as z from "zod";
 import type { LedgerClient } from "../../client/ledger-client.ts";
 import { openReader } from "../../client/reader.ts";
@@ -52,6 +53,8 @@ interface Conflict {
 }
 
 const CONFLICTS_SHOWN = 50;
+/** A larger proposal is refused. */
+const PROPOSAL_FILE_BYTES_MAX = 4 << 20;
 const PROPOSAL = z.strictObject({ parties: partiesSchema, replaces: revisionSchema.optional() });
 
 function readProposal(file: string): Omit<SetGrants, "type"> {
@@ -62,13 +65,7 @@ function readProposal(file: string): Omit<SetGrants, "type"> {
       `${visible(file)}: ${visible(problem)}; correct the file, or plan again`,
       { file },
     );
-  let value: unknown;
-  try {
-    value = JSON.parse(readFileSync(file, "utf8").replace(/^\uFEFF/, ""));
-  } catch (error) {
-    if (error instanceof SyntaxError) throw invalid("it is not JSON");
-    throw error;
-  }
+  const value = readJsonFile(file, PROPOSAL_FILE_BYTES_MAX, (problem) => invalid(`it ${problem}`));
   const parsed = PROPOSAL.safeParse(value);
   if (!parsed.success) {
     const { field, problem } = firstProblem(parsed.error);

@@ -1,5 +1,4 @@
 /** `import` validates a whole payment file and then applies each payment once. */
-import { readFileSync, statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { basename, resolve } from "node:path";
 import { visible } from "@narses/admin";
@@ -22,6 +21,7 @@ import {
   type Output,
   type Runner,
 } from "@narses/cli";
+import { readInputFile } from "@narses/storage/input-file";
 import { formatForPeople } from "../../amount.ts";
 import { openReader } from "../../client/reader.ts";
 import { FORMATS, type PaymentFormat } from "../../csv/formats.ts";
@@ -70,17 +70,9 @@ interface ImportFlags extends ClientFlags {
 }
 
 function readFile(file: string): Uint8Array {
-  const { size } = statSync(file);
-  if (size > CSV_BYTES_MAX)
-    throw new CommandError(
-      "FILE_TOO_LARGE",
-      EXIT.input,
-      `${file} has ${size} bytes, more than the limit of ${CSV_BYTES_MAX}; split it`,
-      {
-        file,
-      },
-    );
-  return readFileSync(file);
+  const refuse = (problem: string): CommandError =>
+    new CommandError("FILE_TOO_LARGE", EXIT.input, `${file} ${problem}; split it`, { file });
+  return readInputFile(file, CSV_BYTES_MAX, refuse);
 }
 
 function showWarnings(output: Output, file: string, warnings: readonly LineProblem[], all = warnings.length): void {
@@ -214,11 +206,16 @@ async function execute(
   return report.applied + report.replayed < payments ? EXIT.refused : EXIT.ok;
 }
 
+/** This has room for the most characters of a mapping, in any script. */
+const MAPPING_FILE_BYTES_MAX = 256 << 10;
+
 function loadMapping(path: string | undefined): Mapping | undefined {
   if (path === undefined) return undefined;
-  const read = readMapping(readFileSync(path, "utf8"));
+  const refuse = (problem: string): CommandError =>
+    new CommandError("MAPPING_INVALID", EXIT.usage, `--map ${path}: ${problem}`, { field: "map", path });
+  const read = readMapping(readInputFile(path, MAPPING_FILE_BYTES_MAX, refuse).toString());
   if ("mapping" in read) return read.mapping;
-  throw new CommandError("MAPPING_INVALID", EXIT.usage, `--map ${path}: ${read.problem}`, { field: "map", path });
+  throw refuse(read.problem);
 }
 
 function checkFlags(flags: ImportFlags): void {
