@@ -2,6 +2,7 @@
  * Reads the files that are dropped on the page, which are cluster files, their link files, or receipts. They are
  * recognised by content, never by name.
  */
+import { bareProofIn, documentsIn } from "@narses/client";
 import { clusterIdOf, type ClusterConfig } from "narses/client";
 
 /** The maximum size of one file in bytes. The page holds the whole file in memory. */
@@ -87,30 +88,38 @@ export function withLinkFiles(cluster: ClusterConfig, linkFiles: readonly LinkFi
   return { ...cluster, links };
 }
 
-export function readDropped(file: string, text: string): Dropped {
+/** The second byte of a proof names its kind. */
+const STATE_PROOF_TAG = 99;
+
+/** `bytes` is needed only for a file that is no text. */
+export function readDropped(file: string, text: string, bytes: Uint8Array = new Uint8Array()): Dropped {
+  const bare = bareProofIn(bytes, text);
+  if (bare !== undefined) {
+    const about = bare[1] === STATE_PROOF_TAG ? "state" : "operation";
+    return { kind: "receipts", file, lines: [{ file, line: 1, about, bytes: bare, payments: undefined }] };
+  }
   const { replicas, clusterId, after, links } = fieldsIn(text);
   if (replicas !== undefined) return { kind: "cluster", file, text };
   if (typeof clusterId === "string" && typeof after === "number" && Array.isArray(links))
     return { kind: "links", file, linkFile: { clusterId, after, links: links.map(String) } };
   const lines: ReceiptLine[] = [];
-  const texts = text.trimEnd().split("\n");
-  for (const [i, line] of texts.entries()) {
-    if (line.trim() === "") continue;
+  const documents = documentsIn(text);
+  for (const { line, text: document } of documents) {
     try {
-      lines.push(readLine(file, i + 1, line));
+      lines.push(readLine(file, line, document));
     } catch (error) {
-      if (error instanceof SyntaxError && lines.length > 0 && i === texts.length - 1)
+      if (error instanceof SyntaxError && lines.length > 0 && documents.next().done === true)
         return {
           kind: "receipts",
           file,
           lines,
-          problem: `line ${i + 1} is cut off, so this file does not prove the payments on that line`,
+          problem: `line ${line} is cut off, so this file does not prove the payments on that line`,
         };
       return {
         kind: "unknown",
         file,
         problem:
-          `line ${i + 1} is neither a receipt nor a cluster file: ` +
+          `line ${line} is neither a receipt nor a cluster file: ` +
           (error instanceof Error ? error.message : String(error)),
       };
     }

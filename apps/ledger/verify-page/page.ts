@@ -121,7 +121,8 @@ async function takeFiles(files: Iterable<File>): Promise<void> {
     try {
       if (file.size > FILE_BYTES_MAX)
         throw new RangeError(`has ${file.size} bytes, more than the limit of ${FILE_BYTES_MAX}; split it by lines`);
-      take(readDropped(file.name, await file.text()));
+      const bytes = await file.bytes();
+      take(readDropped(file.name, new TextDecoder().decode(bytes), bytes));
     } catch (error) {
       page.problems.push({
         is: "invalid",

@@ -113,7 +113,7 @@ export {
   type LiveStream,
   type LiveUpdate,
 } from "./live/live-api.ts";
-export { requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
+export { EMPTY_OPERATION, requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
 export { readCurrent } from "./reads/current-state.ts";
 export { ARCHIVED_CALL, archiveSigningInput } from "./verify/archive-report.ts";
 export {
@@ -168,3 +168,4 @@ export { answerHashOf, liveSigningInput } from "./gateway/live-request.ts";
 export { SOCKET_PATH, SOCKET_STREAMS_MAX } from "./gateway/socket.ts";
 export { LiveAnswers, outcomeOf } from "./live/live-answers.ts";
 export { isKeyProof } from "./gateway/key-proof.ts";
+export { bareProofIn, documentsIn } from "./verify/proof-forms.ts";

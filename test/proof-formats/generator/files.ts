@@ -16,6 +16,7 @@ function documentVectors(): readonly Vector[] {
   const { bytes, facts } = receipt(SOLO);
   const document = (more: object = {}): string => receiptDocument(bytes, more);
   const base64 = bytes.toString("base64");
+  const indented = JSON.stringify(JSON.parse(document()), undefined, 2);
   const late = receipt(SOLO, { header: { time: 2 ** 53 - 1 } });
   const pbft = receipt(PBFT);
   return [
@@ -24,7 +25,7 @@ function documentVectors(): readonly Vector[] {
       file(`${receiptDocument(pbft.bytes, { cluster: "pbft", block: 5 })}\n`, PBFT),
       single(pbft.facts),
     ),
-    accepted("receipt-file-indented", file(JSON.stringify(JSON.parse(document()), undefined, 2)), single(facts)),
+    accepted("receipt-file-indented", file(indented), single(facts)),
     accepted(
       "receipt-file-with-false-notes",
       file(document({ block: 9, seq: 9, note: nested(63), text: '"'.padEnd(70, "[") })),
@@ -36,10 +37,21 @@ function documentVectors(): readonly Vector[] {
       ...single(facts, 2),
       cutOff: true,
     }),
-    refused("J1-byte-order-mark", file(`\uFEFF${document()}`), "There is no document to read."),
+    accepted("receipt-file-with-byte-order-mark", file(`\uFEFF${document()}`), single(facts)),
+    accepted("receipt-file-of-bytes", file(bytes), single(facts)),
+    accepted("receipt-file-of-base64", file(`${base64}\n`), single(facts)),
+    accepted("receipt-file-of-quoted-base64", file(`"${base64}"\r\n`), single(facts)),
+    accepted("receipt-file-without-type", file(JSON.stringify({ receipt: base64 })), single(facts)),
+    accepted("receipt-file-indented-twice", file(`${indented}\n\n${indented.replaceAll("\n", "\r\n")}\r\n`), {
+      documents: [1, indented.split("\n").length + 2].map((line) => ({ line, receipt: facts })),
+    }),
     refused("J1-damaged-middle-line", file(`${document()}\n{\n${document()}`)),
     refused("J2-too-deep", file(document({ note: nested(64) }))),
     refused("J3-infinite-number", file(document({ note: 77 }).replace('"note":77', '"note":1e999'))),
+    refused(
+      "J4-too-many-values",
+      file(document({ note: 77 }).replace('"note":77', `"note":[${"null,".repeat(1 << 20)}0]`)),
+    ),
     refused("F2-empty", file("\n")),
     refused("F2-array", file("[]"), "An array has no receipt either."),
     refused("F3-type", file(document({ type: "narses-state-receipt" }))),
@@ -91,6 +103,10 @@ function answerVectors(): readonly Vector[] {
     file(
       JSON.stringify({ error: { code, message: "unchecked", seq: 5, receipt: no.bytes.toString("base64") }, ...more }),
     );
+  const forwarded = (claimed: unknown): Input =>
+    file(
+      JSON.stringify({ outcomes: [{ status: "ok", result: claimed, seq: 5, receipt: ok.bytes.toString("base64") }] }),
+    );
   const answered = single({ ...ok.facts, result: { status: "ok", value: said } });
   return [
     accepted("answer", answer(), answered),
@@ -100,6 +116,8 @@ function answerVectors(): readonly Vector[] {
       refusal("TOO_LARGE"),
       single({ ...no.facts, result: { status: "rejected", code: "TOO_LARGE", message: "no", data: {} } }),
     ),
+    accepted("answer-to-a-forwarded-bundle", forwarded(said), answered),
+    refused("F9-other-result-of-a-forwarded-bundle", forwarded(0)),
     refused("F8-other-seq", answer({ seq: 6 })),
     refused("F9-other-result", answer({ result: { ...said, total: 13 } })),
     refused("F9-no-result", answer({ result: undefined })),
@@ -115,10 +133,12 @@ function stateFileVectors(): readonly Vector[] {
   const base64 = bytes.toString("base64");
   const document = (more: object = {}): string =>
     JSON.stringify({ type: "narses-state-receipt", version: 1, receipt: base64, ...more });
-  const stateFile = (text: string): Input => ({ form: "state-file", cluster: SOLO.text, bytes: cat(text) });
+  const stateFile = (text: Piece): Input => ({ form: "state-file", cluster: SOLO.text, bytes: cat(text) });
   return [
     accepted("state-file", stateFile(`${document({ cluster: "solo", block: 128, key: "total" })}\n`), facts),
     accepted("state-file-with-false-notes", stateFile(`\uFEFF${document({ key: "other" })}`), facts),
+    accepted("state-file-of-bytes", stateFile(bytes), facts),
+    accepted("state-file-of-base64", stateFile(base64), facts),
     refused("F10-too-large", stateFile(document().padEnd((32 << 20) + 1))),
     refused("F11-type", stateFile(document({ type: "narses-receipt" }))),
     refused("F11-version", stateFile(document({ version: 2 }))),

@@ -491,6 +491,7 @@ class Cluster:
     id: bytes
     epochs: list[Epoch]
     links: list[bytes] = field(default_factory=list)
+    is_restored: bool = False
 
     def replica_signed(self, message: bytes, key: bytes) -> bool:
         return is_signed(message, key, b"narses/replica-message\0" + self.id)
@@ -615,7 +616,9 @@ def verify_cluster(data: bytes, link_files: Iterable[bytes] = ()) -> Cluster:
     """Verify a cluster file, its links, and the links of its link files."""
     file = parse_json(file_text(data), "C1")
     first = read_configuration(file)
-    cluster = Cluster(cluster_id(file, first), [first])
+    genesis = file.get("genesis")
+    is_restored = isinstance(genesis, dict) and "narses/restored" in genesis
+    cluster = Cluster(cluster_id(file, first), [first], is_restored=is_restored)
     for link in file.get("links", []):
         add_link(cluster, base64.b64decode(link))
     for number, link_file in enumerate(link_files, start=1):
@@ -1446,7 +1449,17 @@ def verify_archive(trusted: Cluster, directory: Path, receipt_file: bytes | None
 # ---- Receipt files and state files ----
 
 STATE_FILE_BYTES_MAX = 32 * MIB
-NOT_WHITE_SPACE = re.compile("[^\t-\r \xa0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000\ufeff][^\n]*")
+WHITE_SPACE = "\t-\r \xa0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000\ufeff"
+NOT_WHITE_SPACE = re.compile(f"[^{WHITE_SPACE}]")
+BASE64_PROOF = re.compile(f'[{WHITE_SPACE}]*+"?(AW[A-Za-z0-9+/]++)={{0,2}}"?[{WHITE_SPACE}]*+')
+
+
+def bare_proof(data: bytes, text: str) -> bytes | None:
+    """Return the bytes of the proof if the file holds nothing else, either as it is or in base64."""
+    if data.startswith(b"\1"):
+        return data
+    match = BASE64_PROOF.fullmatch(text)
+    return decode_base64(match[1]) if match else None
 
 
 def parse_document(text: str) -> Value:
@@ -1457,24 +1470,30 @@ def parse_document(text: str) -> Value:
         check("J3", math.isfinite(number), "a number rounds to an infinity")
         return number
 
-    # The depth is measured before parsing. Without these two escapes, every string ends at the next quotation mark.
+    # The text is measured before parsing. Without these two escapes, every string ends at the next quotation mark.
     unescaped = text.replace("\\\\", "").replace('\\"', "")
-    depth = 0
-    for token in re.finditer(r'"[^"]*"|([\[{])|([\]}])', unescaped):
+    depth = values = 0
+    for token in re.finditer(r'"[^"]*"|([\[{])|([\]}])|(,)', unescaped):
         depth += bool(token[1]) - bool(token[2])
+        values += bool(token[1] or token[3])
+        check("J4", values <= 2**20, "the text has more than 1,048,576 values")
         check("J2", depth <= 64, "more than 64 arrays and objects are nested")
         if depth <= 0:
             break
     return parse_json(text, "J1", finite_number)
 
 
-def filled_lines(text: str) -> Iterator[tuple[int, str]]:
-    """Yield the number and the text of each line that has more than white space."""
-    number, position = 1, 0
-    for match in NOT_WHITE_SPACE.finditer(text):
-        number += text.count("\n", position, match.start())
-        position = match.start()
-        yield number, text[text.rfind("\n", 0, position) + 1 : match.end()]
+def document_texts(text: str) -> Iterator[tuple[int, str]]:
+    """Yield the first line's number and the text of each document, which is one line or is pretty-printed."""
+    number, start, end = 1, 0, 0
+    while match := NOT_WHITE_SPACE.search(text, end):
+        number += text.count("\n", start, match.start())
+        start = text.rfind("\n", 0, match.start()) + 1
+        closing = text.find("\n}", start) if text.startswith(("{\n", "{\r\n"), start) else -1
+        end = text.find("\n", start if closing == -1 else closing + 1)
+        if end == -1:
+            end = len(text)
+        yield number, text[start:end]
 
 
 @dataclass(frozen=True)
@@ -1490,16 +1509,18 @@ class Document:
 def read_documents(data: bytes) -> tuple[list[Document], bool]:
     """Make the checks F1 to F5. The second result says whether the last line was cut off."""
     check("F1", len(data) <= FILE_BYTES_MAX, "the file has more than 512 MiB")
-    text = as_text(data)
+    text = file_text(data)
+    if (bare := bare_proof(data, text)) is not None:
+        return [Document(1, {}, {}, False, bare, None)], False
     try:
         whole = parse_document(text)
     except Refusal:
         pass
     else:
-        return [read_document(1, whole)], False
+        return read_outcomes(1, whole), False
 
     documents: list[Document] = []
-    lines = filled_lines(text)
+    lines = document_texts(text)
     for number, line in lines:
         with within(f"line {number}"):
             try:
@@ -1508,16 +1529,23 @@ def read_documents(data: bytes) -> tuple[list[Document], bool]:
                 if documents and next(lines, None) is None:
                     return documents, True
                 raise
-            documents.append(read_document(number, fields))
+            documents += read_outcomes(number, fields)
     check("F2", len(documents) > 0, "the file has no document")
     return documents, False
+
+
+def read_outcomes(line: int, fields: Value) -> list[Document]:
+    """The answer to a forwarded bundle has a document for each operation. Any other text is one document."""
+    is_list = has_exactly(fields, "outcomes") and isinstance(fields["outcomes"], list) and fields["outcomes"] != []
+    return [read_document(line, each) for each in (fields["outcomes"] if is_list else [fields])]
 
 
 def read_document(line: int, fields: Value) -> Document:
     check("F2", isinstance(fields, dict), "the document is not an object")
     is_answer = "result" in fields or "error" in fields or ("seq" in fields and "type" not in fields)
     body = fields if fields.get("error") is None else fields["error"]
-    check("F3", is_answer or has_type(fields, "narses-receipt"), "the document is not a receipt of version 1")
+    is_receipt = has_type(fields, "narses-receipt") or has_exactly(fields, "receipt")
+    check("F3", is_answer or is_receipt, "the document is not a receipt of version 1")
     check("F4", has_receipt(body), "the document has no receipt in base64")
     payments = None
     if not is_answer and "payments" in fields:
@@ -1587,7 +1615,10 @@ def check_answer(answer: Document, facts: Facts) -> None:
 
 def verify_state_file(cluster: Cluster, data: bytes) -> Facts:
     check("F10", len(data) <= STATE_FILE_BYTES_MAX, "the file has more than 32 MiB")
-    fields = parse_document(file_text(data))
+    text = file_text(data)
+    if (bare := bare_proof(data, text)) is not None:
+        return verify_state(cluster, bare)
+    fields = parse_document(text)
     check("F11", has_type(fields, "narses-state-receipt"), "the document is not a state proof of version 1")
     check("F11", has_receipt(fields), "the document has no proof in base64")
     return verify_state(cluster, decode_base64(fields["receipt"]))
@@ -1663,7 +1694,7 @@ def command_line() -> Parser:
 
     for name, summary in (("receipt", "a receipt file or a gateway's answer"), ("state", "a state file")):
         form = add_form(name, summary)
-        form.add_argument("--binary", action="store_true", help="the file holds the bytes of one proof, and no JSON")
+        form.add_argument("--binary", action="store_true", help="accept only the bytes of one proof, and no other form")
         form.add_argument("file", type=Path)
     add_form("range", "the bytes of a range proof").add_argument("file", type=Path)
     form = add_form("archive", "the blocks of an archive")
@@ -1687,6 +1718,16 @@ def verify_arguments(arguments: argparse.Namespace) -> tuple[Facts, list[str]]:
     if arguments.form == "value":
         return {"value": json_form(decode_value(read_up_to(arguments.file, 4 * MIB + 1)))}, []
     cluster = read_cluster(arguments.cluster)
+    try:
+        return verify_with(cluster, arguments)
+    except Refusal as refusal:
+        # A proof does not name its cluster, so one from before a restore looks forged to the restored cluster.
+        if cluster.is_restored:
+            refusal.reason += ". This cluster was restored; verify an older proof with the old cluster's last file"
+        raise
+
+
+def verify_with(cluster: Cluster, arguments: argparse.Namespace) -> tuple[Facts, list[str]]:
     match arguments.form:
         case "cluster":
             return cluster_facts(cluster), []

@@ -2,6 +2,8 @@
 
 /** The parsers of other languages run out of stack on deeply nested JSON. */
 const DEPTH_MAX = 64;
+/** An answer with the largest result has a quarter as many. */
+const VALUES_MAX = 1 << 20;
 const NUMBER_CHARACTERS = "0123456789.eE+-";
 
 /** Returns the offset after the string that starts at `start`. */
@@ -18,9 +20,10 @@ function endOfNumber(text: string, start: number): number {
   return at;
 }
 
-/** @throws SyntaxError if the text is not JSON, or RangeError if it is too deep or has a number without a finite value. */
+/** @throws SyntaxError if the text is not JSON, or RangeError if it is too deep, too long or has an infinite number. */
 export function parseProofJson(text: string): unknown {
   let depth = 0;
+  let values = 0;
   let at = 0;
   while (at < text.length) {
     const start = at;
@@ -33,6 +36,8 @@ export function parseProofJson(text: string): unknown {
       // An infinity would be compared as null.
       if (Number(text.slice(start, at)) === Infinity) throw new RangeError("has a number that is too large");
     }
+    if (character === "[" || character === "{" || character === ",") values++;
+    if (values > VALUES_MAX) throw new RangeError(`has more than ${VALUES_MAX} values`);
     if (depth > DEPTH_MAX) throw new RangeError(`is nested deeper than ${DEPTH_MAX} levels`);
   }
   return JSON.parse(text);

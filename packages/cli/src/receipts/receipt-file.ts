@@ -3,9 +3,11 @@
  * because the payments of a bundle share their proof. Verification trusts only the `receipt` bytes, and the other
  * fields help to find a receipt.
  */
-import { closeSync, fsyncSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
+import { closeSync, fsyncSync, ftruncateSync, openSync, writeSync } from "node:fs";
+import { bareProofIn, documentsIn } from "@narses/client";
 import { unawaited, type ClusterConfig, type Receipt } from "@narses/core";
 import { RECEIPT_TYPE, receiptDocument } from "@narses/gateway";
+import { readInputFile } from "@narses/storage/input-file";
 import { CommandError, EXIT, failureOf } from "../failure.ts";
 import { requireNewFile, writeNewFile, writeWhole, type Write } from "./new-file.ts";
 import { isBase64, jsonProblem, parseProofJson } from "./proof-text.ts";
@@ -130,18 +132,30 @@ function asDocument(value: unknown): unknown {
   const { seq, receipt, code } = (error ?? value ?? {}) as Record<string, unknown>;
   // A gateway must not escape the comparison by giving its answer the type of a receipt file.
   const isAnswer = result !== undefined || error !== undefined || (type === undefined && seq !== undefined);
-  return isAnswer
-    ? { type: RECEIPT_TYPE, version: 1, receipt, answer: { seq, result, code } }
-    : { ...(value as object), answer: undefined };
+  if (isAnswer) return { type: RECEIPT_TYPE, version: 1, receipt, answer: { seq, result, code } };
+  // The ledger's gateway sends a receipt with nothing beside it.
+  const isAlone = receipt !== undefined && Object.keys(value as object).length === 1;
+  return { ...(isAlone && { type: RECEIPT_TYPE, version: 1 }), ...(value as object), answer: undefined };
 }
 
-function parseLine(file: string, text: string, number: number): StoredReceipt {
+/** The answer to a forwarded bundle has only a list, with an answer for each operation. */
+function outcomesIn(value: unknown): readonly unknown[] | undefined {
+  const { outcomes } = (value ?? {}) as Record<string, unknown>;
+  const isList = Array.isArray(outcomes) && outcomes.length > 0 && Object.keys(value as object).length === 1;
+  return isList ? outcomes : undefined;
+}
+
+function parseDocument(file: string, text: string, number: number): readonly StoredReceipt[] {
   let value: unknown;
   try {
     value = parseProofJson(text);
   } catch (error) {
     throw unreadable(file, `line ${number} ${jsonProblem(error)}; the file is damaged or is not a receipt file`);
   }
+  return (outcomesIn(value) ?? [value]).map((document) => receiptIn(file, document, number));
+}
+
+function receiptIn(file: string, value: unknown, number: number): StoredReceipt {
   const { type, version, receipt, payments, answer } = asDocument(value) as {
     answer?: StoredReceipt["answer"];
     type?: unknown;
@@ -155,7 +169,10 @@ function parseLine(file: string, text: string, number: number): StoredReceipt {
       `line ${number} is not a receipt: it needs "type": "${RECEIPT_TYPE}" and "receipt", or must be the answer of /submit?receipt=true`,
     );
   if (version !== 1)
-    throw unreadable(file, `line ${number} has version ${String(version)}, but this program reads only version 1`);
+    throw unreadable(
+      file,
+      `line ${number} has version ${JSON.stringify(version)}, but this program reads only version 1`,
+    );
   if (!isBase64(receipt)) throw unreadable(file, `line ${number}: "receipt" is not base64`);
   return {
     line: number,
@@ -178,7 +195,8 @@ function readPayments(file: string, payments: unknown, number: number): StoredRe
 }
 
 /**
- * Reads all receipts in a file. A truncated last line, as after a full disk or a kill, is reported to `onCutOff`, and
+ * Reads all receipts in a file, which may also hold only the bytes of one receipt or their base64.
+ * A truncated last line, as after a full disk or a kill, is reported to `onCutOff`, and
  * the earlier lines are still returned.
  * @throws CommandError RECEIPT_FILE, or the error of the file system.
  */
@@ -186,18 +204,19 @@ export function readReceiptFile(
   file: string,
   onCutOff: (problem: string) => void = () => undefined,
 ): readonly StoredReceipt[] {
-  if (statSync(file).size > RECEIPT_FILE_BYTES_MAX)
-    throw unreadable(file, `is larger than ${RECEIPT_FILE_BYTES_MAX} bytes; split it by lines`);
-  const whole = readFileSync(file, "utf8");
-  // A program may have stored one answer with indentation.
-  const lines = isJson(whole) ? [whole] : whole.split("\n");
-  const filled = lines.flatMap((text, i) => (text.trim() === "" ? [] : [{ text, number: i + 1 }]));
+  const bytes = readInputFile(file, RECEIPT_FILE_BYTES_MAX, (problem) =>
+    unreadable(file, `${problem}; split it by lines`),
+  );
+  const whole = new TextDecoder().decode(bytes);
+  const bare = bareProofIn(bytes, whole);
+  if (bare !== undefined) return [{ line: 1, bytes: new Uint8Array(bare), payments: undefined }];
+  const documents = isJson(whole) ? [{ line: 1, text: whole }].values() : documentsIn(whole);
   const receipts: StoredReceipt[] = [];
-  for (const { text, number } of filled) {
+  for (const { text, line: number } of documents) {
     try {
-      receipts.push(parseLine(file, text, number));
+      for (const receipt of parseDocument(file, text, number)) receipts.push(receipt);
     } catch (error) {
-      if (number !== filled.at(-1)?.number || receipts.length === 0 || isJson(text)) throw error;
+      if (documents.next().done !== true || receipts.length === 0 || isJson(text)) throw error;
       unawaited(onCutOff(`line ${number} is cut off, so this file does not prove the payments on that line`));
     }
   }

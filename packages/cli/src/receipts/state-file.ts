@@ -1,7 +1,7 @@
 /** Reads and writes a state receipt as one small JSON document. Verification trusts only the `receipt` bytes. */
-import { readFileSync, statSync } from "node:fs";
-import type { StaleAnswer } from "@narses/client";
+import { bareProofIn, type StaleAnswer } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
+import { readInputFile } from "@narses/storage/input-file";
 import { CommandError, EXIT } from "../failure.ts";
 import { writeNewFile } from "./new-file.ts";
 import { isBase64, jsonProblem, parseProofJson } from "./proof-text.ts";
@@ -23,16 +23,20 @@ export function saveStateReceipt(file: string, { key, seq, receipt }: StaleAnswe
 }
 
 /**
- * Returns the encoded proof from a file that `saveStateReceipt` wrote. Pass it to `verifyStateReceipt` to check it.
+ * Returns the encoded proof from a file that `saveStateReceipt` wrote, or that holds only the proof's bytes or their
+ * base64. Pass it to `verifyStateReceipt` to check it.
  * @throws CommandError RECEIPT_FILE, or the error of the file system.
  */
 export function readStateReceipt(file: string): Uint8Array {
   const unreadable = (problem: string): CommandError =>
     new CommandError("RECEIPT_FILE", EXIT.unverified, `${file}: ${problem}`, { field: "file", file });
-  if (statSync(file).size > STATE_FILE_BYTES_MAX) throw unreadable(`is larger than ${STATE_FILE_BYTES_MAX} bytes`);
+  const bytes = readInputFile(file, STATE_FILE_BYTES_MAX, unreadable);
+  const text = new TextDecoder().decode(bytes);
+  const bare = bareProofIn(bytes, text);
+  if (bare !== undefined) return new Uint8Array(bare);
   let value: { type?: unknown; version?: unknown; receipt?: unknown };
   try {
-    value = (parseProofJson(readFileSync(file, "utf8").replace(/^\uFEFF/, "")) ?? {}) as typeof value;
+    value = (parseProofJson(text) ?? {}) as typeof value;
   } catch (error) {
     throw unreadable(`${jsonProblem(error)}; the file is damaged or is not a state proof`);
   }

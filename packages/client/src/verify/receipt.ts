@@ -20,7 +20,7 @@ import { fromEpoch, orderingEpoch, refuseRetiredKeys, type FromEpoch } from "../
 import { membershipOf, type Epochs } from "../epochs/epochs.ts";
 import { checkClientSignature, describe, invalid } from "./invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
-import { checkOffline } from "./offline.ts";
+import { checkOffline, withOriginAdvice } from "./offline.ts";
 import { checkSigners } from "./signers.ts";
 
 /**
@@ -171,7 +171,7 @@ export const verifyReceiptBytes = (bytes: Uint8Array, cluster: ClusterConfig): V
 
 /** Also accepts a receipt that a few retired keys could have forged. The caller must find its block in the chain. */
 export const verifyUnconfirmedReceipt = (bytes: Uint8Array, cluster: ClusterConfig): VerifiedReceipt =>
-  checkReceiptBytes(bytes, membershipOf(cluster, bytes));
+  withOriginAdvice(cluster, () => checkReceiptBytes(bytes, membershipOf(cluster, bytes)));
 
 /**
  * Verifies an encoded receipt like `verifyReceiptBytes`, and returns every operation of its bundle, in order. The
