@@ -102,6 +102,12 @@ export interface Opening {
   readonly note?: (text: string) => void;
 }
 
+/** Returns the opening of a command that orders only what needs no party, such as an empty operation. */
+export const orderingWithoutParty = ({ parameters }: ClusterConfig): Opening => ({
+  throwawayKey: true,
+  acceptsReplicaKey: parameters.admitsByParty === true,
+});
+
 const takesAnyKey = ({ clients, reads }: ClusterConfig): boolean => clients === "open" && reads === undefined;
 
 /** What only the commands of Narses choose. */
@@ -112,7 +118,7 @@ interface OwnOpening extends Opening {
 }
 
 async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: OwnOpening): Promise<LoadedKey> {
-  const { anonymous = false, throwawayKey = false, isLasting = false } = opening;
+  const { anonymous = false, throwawayKey = false, acceptsReplicaKey = false, isLasting = false } = opening;
   if ((anonymous || throwawayKey) && takesAnyKey(cluster)) {
     // Earlier releases ignored the option here, so a key that cannot be used must not stop the command.
     const own = isLasting && flags.key !== undefined ? await loadClientKey(flags).catch(() => undefined) : undefined;
@@ -120,12 +126,12 @@ async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: OwnOp
     const { generateSeed, signingKeyFromSeed } = await import("@narses/crypto");
     return { key: signingKeyFromSeed(generateSeed()), isReplica: false };
   }
-  // A key that submits must be admitted like any client's, so it does not count as a replica's here.
-  if (opening.acceptsReplicaKey === true) return { ...(await loadReaderKey(flags)), isReplica: false };
-  if (!anonymous) return { key: await loadClientKey(flags), isReplica: false };
+  if (!anonymous && !acceptsReplicaKey) return { key: await loadClientKey(flags), isReplica: false };
   // The admin.key in a party's home need not have a party.
   const ofReplica = cluster.parameters.admitsByParty === true && !isLasting ? await replicaKeyIn(flags) : undefined;
-  return ofReplica ?? loadReaderKey(flags);
+  const loaded = ofReplica ?? (await loadReaderKey(flags));
+  // A key that submits must be admitted like any client's, so it does not count as a replica's here.
+  return acceptsReplicaKey ? { ...loaded, isReplica: false } : loaded;
 }
 
 const problemsOf = (transport: NetworkClientTransport): readonly (string | undefined)[] =>

@@ -43,6 +43,7 @@ export { forkReplica, type ForkedReplica, type ReplicaProcess } from "./replica-
 export { untilStopped } from "./until-stopped.ts";
 export { freePorts } from "./ports.ts";
 export { runCommandLine, type CommandLineOptions } from "./command-line.ts";
+export { clusterFileFor } from "./receipts/cluster-file-for.ts";
 export { requireNewFile, writeNewFile } from "./receipts/new-file.ts";
 export {
   keepReceipt,

@@ -21,7 +21,7 @@ import {
 } from "@narses/client";
 import { toHex, type SigningKey } from "@narses/core";
 import { clusterOf, type WithdrawFlags } from "../change/withdraw.ts";
-import { EVERY_REPLICA, withConnection, type Connection } from "../connection.ts";
+import { EVERY_REPLICA, orderingWithoutParty, withConnection, type Connection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, refusalOf, usage } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
@@ -146,7 +146,7 @@ async function record({ client, epochs }: Connection, answers: AbandonSurvey): P
 
 export async function apply({ output, signal }: CommandContext, file: string, flags: ClientFlags): Promise<undefined> {
   const reading = { ...EVERY_REPLICA, signal };
-  const { answers, change } = await withConnection(flags, reading, async (connection) => {
+  const { answers, change, ordering } = await withConnection(flags, reading, async (connection) => {
     const { epochs } = connection;
     const { request, abandonment } = readDecision(file, epochs.clusterId);
     const { have, needed } = approvalsOf(request, epochs.at(abandonment.seq));
@@ -157,11 +157,15 @@ export async function apply({ output, signal }: CommandContext, file: string, fl
     const delivered = await deliverAbandonment(await askerOf(connection), request, epochs.current);
     if (typeof delivered === "string") throw unsafe(abandonment, delivered);
     requireUnstuck(delivered, abandonment, epochs.current.quorums);
-    return { answers: delivered, change: request.decision };
+    return {
+      answers: delivered,
+      change: request.decision,
+      ordering: { ...orderingWithoutParty(epochs.current.cluster), cluster: epochs.file },
+    };
   });
   const holders = holdersOf(answers, change);
   const accepted = `${holders.length} replicas have accepted the decision (${holders.join(", ")})`;
-  await withConnection(flags, { signal, throwawayKey: true }, (connection) => record(connection, answers)).catch(
+  await withConnection(flags, { ...ordering, signal }, (connection) => record(connection, answers)).catch(
     (error: unknown) => {
       output.note(`${accepted}, but no block records it yet. Run \`why\`, and then this command again`);
       throw error;

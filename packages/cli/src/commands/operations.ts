@@ -3,7 +3,7 @@ import { Option, type Command } from "commander";
 import type { AppClient, Submitted } from "@narses/client";
 import { withConnection, type Connection } from "../connection.ts";
 import { inShell, parseJson } from "../json-argument.ts";
-import { addClusterOptions, clusterPath, examples, type ClientFlags } from "../options.ts";
+import { addClusterOptions, examples, type ClientFlags } from "../options.ts";
 import { toJson } from "../output.ts";
 import { addAppOption, appOf, type AppFlags, type Product } from "../product.ts";
 import { newRetryKey, retryKeyOption, withRetryKey } from "../retry-key.ts";
@@ -42,9 +42,10 @@ function submitOnce(
 async function submit(context: CommandContext, args: Args, flags: SubmitFlags, product: Product): Promise<undefined> {
   const { signal, output } = context;
   const operation = parseJson(argument(args, 0), "OPERATION", inShell);
-  const [{ requireNewFile }, { keepReceipt }] = await Promise.all([
+  const [{ requireNewFile }, { keepReceipt }, { clusterFileFor }] = await Promise.all([
     import("../receipts/new-file.ts"),
     import("../receipts/receipt-file.ts"),
+    import("../receipts/cluster-file-for.ts"),
   ]);
   const file = flags.receipt;
   if (file !== undefined) requireNewFile(file);
@@ -53,11 +54,11 @@ async function submit(context: CommandContext, args: Args, flags: SubmitFlags, p
     { signal, note: output.note, app: await namedApp(product, flags) },
     async (connection) => {
       const { result, seq, block, receipt } = await submitOnce(context, connection, operation, flags.idempotencyKey);
-      const lost = file === undefined ? undefined : keepReceipt(file, receipt, connection.cluster);
+      const latest = connection.epochs.file;
+      const lost = file === undefined ? undefined : keepReceipt(file, receipt, latest);
       const isKept = file !== undefined && lost === undefined;
-      const kept = !isKept
-        ? ""
-        : `\nreceipt in ${file}: ${product.name} verify receipt ${file} --cluster ${clusterPath(flags)}`;
+      const cluster = isKept ? await clusterFileFor(file, latest, flags, output) : undefined;
+      const kept = isKept ? `\nreceipt in ${file}: ${product.name} verify receipt ${file} --cluster ${cluster}` : "";
       const text = `${toJson(result ?? null)}   ${output.style("dim", `block ${seq}`)}${kept}`;
       output.result({ result: result ?? null, block: seq, blockHash: block, ...(isKept && { receipt: file }) }, text);
       if (lost !== undefined) throw lost;
@@ -98,23 +99,23 @@ async function read(
   product: Product,
 ): Promise<undefined> {
   const key = argument(args, 0);
-  const [{ readCurrent }, { requireNewFile }, { saveStateReceipt }] = await Promise.all([
+  const [{ readCurrent }, { requireNewFile }, { saveStateReceipt }, { clusterFileFor }] = await Promise.all([
     import("@narses/client"),
     import("../receipts/new-file.ts"),
     import("../receipts/state-file.ts"),
+    import("../receipts/cluster-file-for.ts"),
   ]);
   const file = flags.prove;
   if (file !== undefined) requireNewFile(file);
-  await withConnection(flags, { signal, note: output.note }, async ({ client, cluster }) => {
+  await withConnection(flags, { signal, note: output.note }, async ({ client, epochs }) => {
     const proof = await readCurrent(client as AppClient, signal, (atLeastSeq) =>
       client.read(key, { atLeastSeq, signal }),
     );
-    if (file !== undefined) saveStateReceipt(file, proof, cluster);
+    if (file !== undefined) saveStateReceipt(file, proof, epochs.file);
+    const cluster = file === undefined ? undefined : await clusterFileFor(file, epochs.file, flags, output);
     const { present, value, seq, timestampMs, signers } = proof;
     const kept =
-      file === undefined
-        ? ""
-        : `\nproof in ${file}: ${product.name} verify state ${file} --cluster ${clusterPath(flags)}`;
+      file === undefined ? "" : `\nproof in ${file}: ${product.name} verify state ${file} --cluster ${cluster}`;
     const age =
       `as of block ${seq} (${new Date(timestampMs).toISOString()}), ` +
       `proven by a checkpoint of replicas ${signers.join(", ")}`;

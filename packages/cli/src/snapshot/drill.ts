@@ -2,17 +2,20 @@
  * `drill restore` runs a complete recovery on this machine and then discards it. The real cluster is only asked for its
  * latest block.
  */
+import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { assert, NarsesError, traitsOf, type ClusterConfig } from "@narses/core";
-import { restoreCluster, restoreHome, startReplica, type RunningReplica } from "@narses/host";
+import { loadKey } from "@narses/admin";
+import { EMPTY_OPERATION, withReaderKey, type AppClient } from "@narses/client";
+import { assert, traitsOf, type ClusterConfig } from "@narses/core";
+import { restoreCluster, restoreHome, startReplica, type CreatedCluster, type RunningReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
 import { fetchHead } from "@narses/mirror";
-import { withConnection } from "../connection.ts";
-import { CommandError, EXIT, failureOf } from "../failure.ts";
-import type { ClientFlags } from "../options.ts";
-import { readCluster } from "../locations.ts";
+import { openWithKey, withConnection } from "../connection.ts";
+import { CommandError, EXIT, failureOf, refusalOf } from "../failure.ts";
+import { keyPath, type ClientFlags } from "../options.ts";
+import { peekAtHome, readCluster } from "../locations.ts";
 import { freePorts } from "../ports.ts";
 import { appOf, type AppFlags, type Product } from "../product.ts";
 import { argument, type Args, type CommandContext } from "../context.ts";
@@ -59,18 +62,30 @@ async function headOf(flags: DrillFlags): Promise<number | undefined> {
   }
 }
 
-/**
- * Orders one query to prove that the replicas agree, then runs `examine`. A refusal by the application also proves
- * agreement.
- */
-async function orderOne(directory: string, timeout: number, examine: Product["examine"]): Promise<Drill["findings"]> {
-  return withConnection({ dir: directory, timeout }, {}, async ({ client }) => {
-    await client.query(null, { consistency: "ordered" }).catch((error: unknown) => {
-      if (!(error instanceof NarsesError && (error.code === "APP_REJECTED" || error.code === "NOT_EXECUTED")))
-        throw error;
-    });
-    return (await examine?.(client)) ?? [];
-  });
+/** Orders an empty operation to prove that the replicas agree. It needs no party, and the application never sees it. */
+async function orderOne(made: CreatedCluster, timeout: number): Promise<void> {
+  const { key } = loadKey(made.adminKeyPath);
+  // The restored state knows none of the new keys, but a replica's key may always read.
+  const reader = loadKey(peekAtHome(made.homes[0] ?? "").key).key;
+  const { client, close } = await openWithKey({ cluster: made.clusterPath, timeout }, {}, withReaderKey(key, reader));
+  try {
+    await (client as AppClient).change(EMPTY_OPERATION);
+  } catch (error) {
+    if (refusalOf(error) === undefined) throw error;
+  } finally {
+    await close();
+  }
+}
+
+/** Runs the application's checks. Among parties, the user's own key asks, because the restored state knows it. */
+async function examined(made: CreatedCluster, { flags, product }: DrillSetup): Promise<Drill["findings"]> {
+  const { examine } = product;
+  if (examine === undefined) return [];
+  const drill = { cluster: made.clusterPath, timeout: flags.timeout };
+  const isByParty = (await readCluster(drill)).parameters.admitsByParty === true;
+  const hasOwnKey = flags.key !== undefined || existsSync(keyPath(flags));
+  const asking = isByParty && hasOwnKey ? { ...flags, ...drill } : { ...drill, key: made.adminKeyPath };
+  return withConnection(asking, {}, async ({ client }) => examine(client));
 }
 
 async function recover(
@@ -115,7 +130,8 @@ async function recover(
         `the replicas have different states after the restore: ${[...roots].join(", ")}; ` +
           "test this machine's memory and disk",
       );
-    const findings = await orderOne(directory, flags.timeout, product.examine);
+    await orderOne(made, flags.timeout);
+    const findings = await examined(made, { directory, flags, product });
     return {
       seq: made.origin.seq,
       stateRoot,

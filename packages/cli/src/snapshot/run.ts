@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { Epochs, type AppClient } from "@narses/client";
 import { saveSnapshot, type SavedSnapshot } from "@narses/admin";
 import { verifySnapshot } from "@narses/host";
-import { openConnection, type Connection } from "../connection.ts";
+import { openConnection, orderingWithoutParty, type Connection } from "../connection.ts";
 import { usage, type Exit } from "../failure.ts";
 import { readCluster, requireHome } from "../locations.ts";
 import type { Product } from "../product.ts";
@@ -21,7 +21,8 @@ function saveFromCluster(context: CommandContext, file: string, flags: SnapshotF
   return withClient(flags, { anonymous: true, replicasNeeded: 1, signal, note: output.note }, (client) => {
     let writing: Connection | undefined;
     const change: AppClient["change"] = async (...args) => {
-      writing ??= await openConnection(flags, { cluster: client.epochs.file, throwawayKey: true, signal });
+      const { file: cluster, current } = client.epochs;
+      writing ??= await openConnection(flags, { ...orderingWithoutParty(current.cluster), cluster, signal });
       return (writing.client as AppClient).change(...args);
     };
     const own = { replica: flags.fromReplica, submitter: { change }, onPages: progressOf(output, "saving") };

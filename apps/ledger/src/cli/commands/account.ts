@@ -3,6 +3,7 @@ import {
   addClusterOptions,
   argument,
   CommandError,
+  clusterFileFor,
   examples,
   EXIT,
   fields,
@@ -168,16 +169,17 @@ async function show(
   if (prove !== undefined && consistency === "fast")
     throw usage("a fast read has no proof; pass --consistency ordered, or omit --consistency", "prove");
   if (prove !== undefined) requireNewFile(prove);
-  return withLedger(context, flags, async ({ ledger, client, cluster }) => {
+  return withLedger(context, flags, async ({ ledger, client, epochs }) => {
     if (consistency === "stale" || prove !== undefined) {
       const atLeastSeq = consistency === "ordered" ? await latestBlock(ledger, id) : 0;
       const { account, proof } = await readProvenAccount(client, id, { atLeastSeq, signal: context.signal });
-      if (prove !== undefined) saveStateReceipt(prove, proof, cluster);
+      if (prove !== undefined) saveStateReceipt(prove, proof, epochs.file);
       const age =
         `as of block ${proof.seq} (${new Date(proof.timestampMs).toISOString()}), ${consistency}: ` +
         `proven by a checkpoint of replicas ${proof.signers.join(", ")}`;
-      const kept =
-        prove === undefined ? "" : `\nproof saved in ${prove}; verify it with: narses-ledger verify state ${prove}`;
+      const trusted = prove && (await clusterFileFor(prove, epochs.file, flags, context.output));
+      const verify = `narses-ledger verify state ${prove} --cluster ${trusted}`;
+      const kept = prove === undefined ? "" : `\nproof saved in ${prove}; verify it with: ${verify}`;
       if (account === undefined)
         throw new CommandError("ACCOUNT_UNKNOWN", EXIT.refused, `account ${id} did not exist ${age}${kept}`, {
           account: id,

@@ -2,7 +2,7 @@
 import {
   addClusterOptions,
   argument,
-  clusterPath,
+  clusterFileFor,
   CommandError,
   examples,
   EXIT,
@@ -84,10 +84,12 @@ async function pay(context: CommandContext, op: Payment, flags: PayFlags): Promi
       const key = { idempotencyKey: op.idempotencyKey, isChosen: flags.idempotencyKey !== undefined };
       const { result, seq, block, receipt } = await withRetryKey(context.output, key, () => submit(connection, op));
       const file = flags.receipt;
-      const lost = file === undefined ? undefined : keepReceipt(file, receipt, connection.cluster);
+      const latest = connection.epochs.file;
+      const lost = file === undefined ? undefined : keepReceipt(file, receipt, latest);
       const isKept = file !== undefined && lost === undefined;
+      const cluster = isKept ? await clusterFileFor(file, latest, flags, context.output) : undefined;
       const kept = isKept
-        ? `\nreceipt    ${file}\nverify     narses-ledger verify receipt ${file} --cluster ${clusterPath(flags)}`
+        ? `\nreceipt    ${file}\nverify     narses-ledger verify receipt ${file} --cluster ${cluster}`
         : "";
       const status = result.replayed
         ? `already applied in block ${result.seq}: this idempotency key was used for the same payment, so nothing moved`
