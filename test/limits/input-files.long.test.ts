@@ -6,7 +6,7 @@ import { beforeAll, expect, test } from "vitest";
 import { run } from "../../packages/cli/test/run.ts";
 import { suiteDirectory, temporaryDirectory } from "../support/directories.ts";
 import { reservePorts } from "../support/ports.ts";
-import { Child } from "../support/processes.ts";
+import { Child, run as runProgram } from "../support/processes.ts";
 
 const at = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const PROGRAMS: Readonly<Record<string, string>> = {
@@ -46,6 +46,11 @@ async function startService(directory: string): Promise<void> {
   await start(directory, "etcd start --home etcd/replica-0").printed(/^ready/m);
 }
 
+function makeCertificate(directory: string): Promise<string> {
+  const request = "req -x509 -newkey ed25519 -nodes -subj /CN=localhost -keyout key -out crt";
+  return runProgram("openssl", request.split(" "), { cwd: directory });
+}
+
 const READERS: Readonly<Record<string, Reader>> = {
   "cluster file": { command: "narses status --cluster input" },
   "link file": { command: "narses status --dir c", file: "c/cluster.json.links.1" },
@@ -67,8 +72,8 @@ const READERS: Readonly<Record<string, Reader>> = {
   },
   "revocation list": {
     command:
-      "etcd gateway --home etcd/gateway-0 --listen 127.0.0.1:0 --tls-cert pem --tls-key pem --tls-ca pem --client-crl-file input",
-    prepare: initService,
+      "etcd gateway --home etcd/gateway-0 --listen 127.0.0.1:0 --tls-cert crt --tls-key key --tls-ca crt --client-crl-file input",
+    prepare: (directory) => Promise.all([initService(directory), makeCertificate(directory)]),
   },
   "receipt file": { command: "narses verify receipt input --dir c" },
   "state proof": { command: "narses verify state input --dir c" },
@@ -163,8 +168,9 @@ test.for(rows)("$name: a wrong one is refused", async ({ name, size, code }, { a
     write(path, bytesOf(size));
     const { error, cost } = await refusal(directory, command);
     expect.soft(error, kind).toContain(code);
-    if (hasOwnCheck !== true)
-      expect.soft(error, kind).toContain(kind === "large" ? `larger than ${size}` : basename(file));
+    // A command that fails for another reason has the same code, but names neither the limit nor the file.
+    const cause = kind === "large" ? `larger than ${size}` : `${basename(file)}|the ${name}`;
+    if (hasOwnCheck !== true) expect.soft(error, kind).toMatch(new RegExp(cause));
     costs.push(`${kind}: ${cost}`);
   }
   await annotate(costs.join("; "));

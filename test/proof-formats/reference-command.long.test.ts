@@ -90,6 +90,14 @@ describe.runIf(HAS_PYTHON)("the reference verifier", () => {
     expect((await verify(inputOf(name))).stdout).toContain(warning);
   });
 
+  test("sends the holder of an old receipt to the old cluster's file only after a restore", async () => {
+    const input = inputOf("receipt-file");
+    const against = (genesis: object): Promise<Ended> =>
+      verify({ ...input, cluster: JSON.stringify({ ...JSON.parse(input.cluster), genesis }) });
+    expect((await against({ "narses/restored": {} })).stderr).toContain("the old cluster's last file");
+    expect((await against({ other: {} })).stderr).toMatch(/^refused by (?!.*old cluster)/);
+  });
+
   test("does not call an archive unconfirmed if a receipt confirms its last block", async () => {
     const { stdout } = await verify(inputOf("archive-confirmed-by-receipt"));
     expect(stdout.match(/^warning.*/gm)).toEqual(["warning: Later blocks may have been withheld."]);
