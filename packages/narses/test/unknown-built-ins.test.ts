@@ -19,7 +19,8 @@ function invent(owner: object, key = "invented"): PropertyDescriptor {
   return descriptor;
 }
 
-const rulesOf = (expression: string, before = "") => project({ "app.ts": returning(expression, before) }).load();
+/** A file of release 0.7 sees the real globals. */
+const rulesOf = (expression: string, before = "") => project({ "app.ts": returning(expression, before) }).loadOld();
 const ITERATOR = Object.getPrototypeOf(Object.getPrototypeOf([].values())) as object;
 
 test.each<[string, string, object]>([
@@ -96,14 +97,10 @@ test("the known built-ins, the helpers of Narses and an own field with a new bui
   expect([bench.apply(0), warned()]).toEqual([[true, 1, 1, "a", "1970-01-01T00:00:00.000Z", "1n"], []]);
 });
 
-test("the build warns of a new built-in that the rules keep while they load, and not of a package's test", async () => {
-  invent(globalThis);
-  const { build } = project({
-    "app.ts": returning("[kept(), has]", 'import { has } from "probe"; const kept = invented;'),
-    "node_modules/probe/package.json": '{"name": "probe", "version": "1.0.0"}',
-    "node_modules/probe/index.js": 'exports.has = typeof invented !== "undefined";',
-  });
-  expect((await build()).warnings).toEqual([
-    expect.stringContaining("app.ts:1 uses globalThis.invented while it loads"),
-  ]);
+test("a sealed file finds no new global or method of a date, and the bench refuses a new method of a string", async () => {
+  for (const owner of [globalThis, String.prototype]) invent(owner);
+  const body = 'op ? "".invented() : [typeof invented, "invented" in globalThis, typeof new Date(0).toTemporalInstant]';
+  const bench = await createTestBench(await project({ "app.ts": returning(body) }).load());
+  expect(bench.apply(false)).toEqual(["undefined", false, "undefined"]);
+  expect(() => bench.apply(true)).toThrow("string.invented");
 });

@@ -2,7 +2,8 @@
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
 import { NarsesError, type Application } from "@narses/core";
-import { FROM_NARSES, FROM_NARSES_0_7, FROM_NODE, NARSES_0_7 } from "./provided.ts";
+import { FROM_NARSES, FROM_NARSES_0_7, FROM_NODE, NARSES_0_7, NARSES_0_8, SEALED_MARK } from "./provided.ts";
+import { sealed, type Exports, type Provide } from "./sealed/seal.ts";
 
 const requireOfNode = createRequire(import.meta.url);
 /** Unlike `vm`, an indirect `eval` lets Node apply the file's source map to stack traces. */
@@ -11,8 +12,19 @@ const evaluateGlobally = eval;
 function provide(name: string): unknown {
   if (name === "narses") return FROM_NARSES;
   if (name === NARSES_0_7) return FROM_NARSES_0_7;
+  if (name === NARSES_0_8) return {};
   if (FROM_NODE.includes(name.replace(/^node:/, ""))) return requireOfNode(name);
   throw new TypeError(`rules cannot load the module ${name}`);
+}
+
+type Compiled = (module: Exports, require: Provide) => void;
+
+/** The text begins on the first line, so its line numbers stay right. */
+function compile(text: string, path: string): Compiled {
+  const evaluate = (source: string): unknown =>
+    evaluateGlobally(`${source}\n//# sourceURL=${pathToFileURL(path).href}`);
+  if (text.startsWith(SEALED_MARK)) return sealed(text, evaluate);
+  return evaluate(`(function (module, require) { "use strict"; ${text}\n})`) as Compiled;
 }
 
 /**
@@ -22,14 +34,11 @@ function provide(name: string): unknown {
  * The function throws NarsesError APP_VERSION if the text does not run, or exports no state machine.
  */
 export function evaluatorOf(text: string | Buffer, path: string): () => Application {
-  let compiled: ((module: object, require: typeof provide) => void) | undefined;
+  let compiled: Compiled | undefined;
   return () => {
-    const module: { exports?: { app?: Partial<Application> } } = { exports: {} };
+    const module: Exports = { exports: {} };
     try {
-      // The text begins on the first line, so its line numbers stay right.
-      compiled ??= evaluateGlobally(
-        `(function (module, require) { "use strict"; ${text.toString()}\n})\n//# sourceURL=${pathToFileURL(path).href}`,
-      ) as NonNullable<typeof compiled>;
+      compiled ??= compile(text.toString(), path);
       compiled(module, provide);
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);

@@ -6,6 +6,7 @@ import { NarsesError, rulesFileName, toHex, versionOf, type Application, type Ru
 import { sha256 } from "@narses/crypto";
 import { isolated, withOwnGlobals } from "@narses/execution";
 import { evaluatorOf } from "./evaluate.ts";
+import { SEALED_MARK } from "./provided.ts";
 
 /** The first line of a file of release 0.5 is a comment of this form. Later files begin with a block comment. */
 const OLD_START = "// `narses build`";
@@ -14,11 +15,13 @@ const OLD_START = "// `narses build`";
 interface Identity {
   readonly hash: string;
   readonly isOld: boolean;
+  readonly isSealed: boolean;
 }
 
 const identityOf = (bytes: Buffer): Identity => ({
   hash: toHex(sha256(bytes)),
   isOld: bytes.toString("utf8", 0, OLD_START.length) === OLD_START,
+  isSealed: bytes.toString("utf8", 0, SEALED_MARK.length) === SEALED_MARK,
 });
 
 export class StoredFile implements RulesFile {
@@ -46,6 +49,10 @@ export class StoredFile implements RulesFile {
 
   get isOld(): boolean {
     return this.#identify()?.isOld === true;
+  }
+
+  get isSealed(): boolean {
+    return this.#identify()?.isSealed === true;
   }
 
   #identify(): Identity | undefined {

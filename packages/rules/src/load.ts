@@ -14,7 +14,7 @@ const FILE_BYTES_MAX = 256 * 2 ** 20;
  */
 const HELD_BYTES_MAX = 8 * 2 ** 20;
 
-const versionIn = (name: string): number => Number(FILE_NAME.exec(name)?.[1] ?? 0);
+export const versionIn = (name: string): number => Number(FILE_NAME.exec(name)?.[1] ?? 0);
 
 /** Returns a function that lists the readable files, oldest first. A file that has not changed stays the same object. */
 function readerOf(

@@ -55,3 +55,7 @@ export const FROM_NARSES_0_7: Readonly<Record<string, unknown>> = Object.freeze(
 
 /** The modules of Node that rules may import. None of them reaches a file or the network. */
 export const FROM_NODE: readonly string[] = ["assert", "assert/strict", "buffer", "crypto", "events", "util"];
+
+/** A file that begins with this text is sealed: it gets the globals and the modules of `sealed/` instead of Node's. */
+export const NARSES_0_8 = "narses@0.8";
+export const SEALED_MARK: string = `require("${NARSES_0_8}"); `;

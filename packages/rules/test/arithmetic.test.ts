@@ -67,6 +67,14 @@ test("the results are the recorded ones on every machine, and the guard allows e
 
 test("the same source gives the same file in every later release", async () => {
   expect((await project(CALLING).build()).hash).toMatchInlineSnapshot(
-    `"73a16cd056c6078ca9ca9d835bfd5f611a93ee392fe90a623df6c3e64c1474e9"`,
+    `"09529ee91e3425e8f0aaf3885455bbe0c9d5fe07a7b1140a9f6924d2d413fd77"`,
   );
+});
+
+test("a build keeps the file that release 0.7 has made of the same source", async () => {
+  const { build, loadOld } = project(CALLING);
+  await loadOld();
+  const { hash, isNew, warnings } = await build();
+  expect([isNew, warnings]).toEqual([false, [expect.stringContaining("comes from an older release")]]);
+  expect(hash).toMatchInlineSnapshot(`"73a16cd056c6078ca9ca9d835bfd5f611a93ee392fe90a623df6c3e64c1474e9"`);
 });

@@ -63,7 +63,7 @@ test.each([
   ["const used = ;", 'app.ts:1: Unexpected ";"'],
   ["\nconst used = new Intl.Collator().compare;", "app.ts:2 uses Intl.Collator while it loads"],
   ["const used = Date.now();", "app.ts:1 uses Date.now while it loads"],
-  ["const used = new Date(2030, 1);", "uses new Date(year, month, …) while it loads"],
+  ["const used = process.env.LIMIT;", "app.ts:1 uses process.env while it loads"],
   ['const used = JSON.parse("{");', "cannot be loaded"],
 ])("a build refuses %j, and writes nothing", async (before, message) => {
   const { build, path } = project({
@@ -109,10 +109,10 @@ test.each([
   ["Math.random()", 10, "Math.random"],
   ["new URL(op).href", "https://a.example/x^y", "globalThis.URL"],
   ['new TextDecoder("latin1").encoding', null, "globalThis.TextDecoder"],
-  ["String.fromCharCode(...op)", Array(2_000).fill(65), "String.fromCharCode"],
+  ["String.fromCharCode(...op)", Array(5_000).fill(65), "String.fromCharCode"],
   ["{ try { return JSON.parse(op); } catch (error: any) { return error.message; } }", "{", "the message of JSON.parse"],
-])("the guard refuses %s in a rules file", async (expression, operation, api) => {
-  const guarded = guardDeterminism(await project({ "app.ts": returning(expression) }).load());
+])("the guard refuses %s in a rules file of release 0.7", async (expression, operation, api) => {
+  const guarded = guardDeterminism(await project({ "app.ts": returning(expression) }).loadOld());
   expect(() => guarded.apply(operation, context)).toThrow(`it used ${api}`);
 });
 

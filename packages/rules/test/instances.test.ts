@@ -28,7 +28,7 @@ test.each([0, 500])("the guard finds a default that a handler changes after %i c
 
 test("the guard finds a value that is drawn at load time, and accepts a cache that changes no result", async () => {
   const drawn = returning("id", 'import { randomUUID } from "node:crypto"; const id = randomUUID();');
-  const guarded = guardDeterminism(await project({ "app.ts": drawn }).load());
+  const guarded = guardDeterminism(await project({ "app.ts": drawn }).loadOld());
   expect(() => guarded.apply(0, context)).toThrow(FRESH);
   const cached = guardDeterminism(
     await project({ "app.ts": returning("seen[op] ??= op * 2", "const seen = {};") }).load(),

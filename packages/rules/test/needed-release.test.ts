@@ -27,31 +27,30 @@ function applyToEmptyState(app: Application, operation: unknown): unknown {
   return app.apply(operation, { ...context, store } as unknown as OperationContext);
 }
 
-test.each([
-  'rows.find(context.store, "size", { throughCursor: "n!a", limit: 1 })',
-  'rows.page(context.store, { throughId: "a", limit: 1 })',
-])("release 0.6 cannot load a file that calls %s", async (call) => {
-  const { build, load } = project({ "app.ts": `${TABLE}\nexport const app = { apply: (_op, context) => ${call} };` });
+test("an older release cannot load a sealed file, whose tables pin pages", async () => {
+  const call = 'rows.page(context.store, { [op]: "a", limit: 1 })';
+  const { build, load } = project({ "app.ts": `${TABLE}\nexport const app = { apply: (op, context) => ${call} };` });
   const { file } = await build();
-  expect(() => runInRelease06(file)).toThrow("rules cannot load the module narses@0.7");
-  expect(applyToEmptyState(await load(), null)).toEqual([]);
+  expect(() => runInRelease06(file)).toThrow("rules cannot load the module narses@0.8");
+  expect(applyToEmptyState(await load(), "throughId")).toEqual([]);
 });
 
-test("release 0.6 cannot load a file whose handler loads the tables only when it runs", async () => {
-  const { build } = project({
-    "app.ts": returning('require("./rows.ts").read(op)'),
-    "rows.ts": `${TABLE}\nexport const read = (store) => rows.page(store, { throughId: "a", limit: 1 });`,
+test("a build keeps a file of release 0.7 that pins pages", async () => {
+  const call = 'rows.page(context.store, { throughId: "a", limit: 1 })';
+  const { build, loadOld, path } = project({
+    "app.ts": `${TABLE}\nexport const app = { apply: (_op, context) => ${call} };`,
   });
-  const { file } = await build();
-  expect(() => runInRelease06(file)).toThrow("narses@0.7");
+  expect(applyToEmptyState(await loadOld(), null)).toEqual([]);
+  expect(() => runInRelease06(path("rules/v1.cjs"))).toThrow("narses@0.7");
+  expect(await build()).toMatchObject({ isNew: false });
 });
 
 test("a file that release 0.6 can load refuses an end that a client sends, as that release does", async () => {
   const apply =
     '(op, { store }) => op.page ? rows.page({ range: (range) => [{ key: "", value: range }] }, op.page) : rows.find(store, "size", op)';
-  const { build, load } = project({ "app.ts": `${TABLE}\nexport const app = { apply: ${apply} };` });
-  runInRelease06((await build()).file);
-  const app = await load();
+  const { path, loadOld } = project({ "app.ts": `${TABLE}\nexport const app = { apply: ${apply} };` });
+  const app = await loadOld();
+  runInRelease06(path("rules/v1.cjs"));
   expect(() => applyToEmptyState(app, { throughCursor: "n!a", limit: 1 })).toThrow(
     'find has no option "throughCursor"',
   );
@@ -62,8 +61,9 @@ test("a file that release 0.6 can load refuses an end that a client sends, as th
 });
 
 test("a file of release 0.6 stays as it is if its source has the name of an option for another purpose", async () => {
-  const { build } = project({ "app.ts": returning("[rows, op.throughId]", TABLE) });
-  const { file } = await build();
+  const { build, loadOld, path } = project({ "app.ts": returning("[rows, op.throughId]", TABLE) });
+  await loadOld();
+  const file = path("rules/v1.cjs");
   const old = readFileSync(file, "utf8").replace(' require("narses@0.7");', "").replace("narses@0.7", "narses");
   writeFileSync(file, old);
   runInRelease06(file);

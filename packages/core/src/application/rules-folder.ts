@@ -10,6 +10,8 @@ export interface RulesFile {
   readonly hash: string | undefined;
   /** True if release 0.5 has built the file. Later checks must not refuse what that release accepted. */
   readonly isOld: boolean;
+  /** True if the file has its own globals, and so cannot see its machine. Release 0.8 builds such files. */
+  readonly isSealed: boolean;
   /** Returns a new instance, with a memory of its own. @throws NarsesError APP_VERSION. */
   load(): Application;
   /** Converts a position in a stack trace to that in the source, if it lies in this file. */

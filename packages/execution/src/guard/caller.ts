@@ -6,6 +6,8 @@ const FRAMES_MAX = 64;
 /** A rules file names the source of a dependency by its package and version. */
 const FOREIGN = /^node:|node_modules|@\d+\.\d+\.\d[^\\/@]*[\\/]/;
 
+const usualFormat: unknown = Error.prepareStackTrace;
+
 /** A line of a stack trace is "at POSITION" or "at NAME (POSITION)". */
 function positionIn(line: string): readonly string[] {
   const text = line.trim();
@@ -15,12 +17,14 @@ function positionIn(line: string): readonly string[] {
 
 /** Returns the positions in the stack below the function `top`, each as "file:line:column". */
 function positionsBelow(top: object, limit: number): readonly string[] {
-  const { stackTraceLimit } = Error;
+  const { stackTraceLimit, prepareStackTrace } = Error;
   const probe = { stack: "" };
-  Error.stackTraceLimit = limit;
+  // A sealed rules file runs with a format that has no frames.
+  Object.assign(Error, { stackTraceLimit: limit, prepareStackTrace: usualFormat });
   Error.captureStackTrace(probe, top as () => void);
-  Error.stackTraceLimit = stackTraceLimit;
-  return String(probe.stack).split("\n").flatMap(positionIn);
+  const { stack } = probe;
+  Object.assign(Error, { stackTraceLimit, prepareStackTrace });
+  return String(stack).split("\n").flatMap(positionIn);
 }
 
 /** Node reads the environment and defers work for its own ends, for example while it formats or compiles a text. */
@@ -30,7 +34,7 @@ export const isCalledByNode = (trap: object): boolean => positionsBelow(trap, 1)
 export function authorsLine(locate: (position: string) => string = (position) => position): string | undefined {
   const [own = "", ...positions] = positionsBelow(positionsBelow, FRAMES_MAX);
   const isOfNarses = (position: string): boolean =>
-    dirname(position) === dirname(own) || /[\\/]packages[\\/](core|execution)[\\/](src|dist)[\\/]/.test(position);
+    dirname(position) === dirname(own) || /[\\/]packages[\\/](core|execution|rules)[\\/](src|dist)[\\/]/.test(position);
   const others = positions.filter((position) => !position.startsWith("node:") && !position.startsWith("eval at "));
   const first = others.findIndex((position) => !isOfNarses(position));
   const end = others.findIndex((position, index) => index > first && isOfNarses(position));

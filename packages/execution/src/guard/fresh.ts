@@ -14,14 +14,18 @@ export const noteReloader = (app: object, load: () => Application): void => void
 
 export const reloaderFor = (app: object): (() => Application) | undefined => reloaders.get(app);
 
+/** Returns a function that is called once for each call, and says whether that call gets the slow checks. */
+export function thoroughCalls(): () => boolean {
+  let calls = 0;
+  return () => ++calls <= EARLY_CALLS_MAX || calls % CALLS_PER_LOAD_MAX === 0;
+}
+
 /** Returns a function that gives the instance for the next call. */
 export function freshInstances(load: () => Application): () => Application {
-  let calls = 0;
+  const isThorough = thoroughCalls();
   let instance: Application | undefined;
   return () => {
-    calls++;
-    if (instance === undefined || calls <= EARLY_CALLS_MAX || calls % CALLS_PER_LOAD_MAX === 0)
-      instance = silently(load);
+    if (isThorough() || instance === undefined) instance = silently(load);
     return instance;
   };
 }

@@ -24,10 +24,10 @@ import { withGlobalsOf } from "../executor/globals.ts";
 import { meterIn, type Meter } from "../work/meter.ts";
 import { authorsLine } from "./caller.ts";
 import { differences, named, type Run } from "./compare.ts";
-import { freshInstances, reloaderFor } from "./fresh.ts";
+import { freshInstances, reloaderFor, thoroughCalls } from "./fresh.ts";
 import { ShadowEffects, type Cancelled } from "./shadow-effects.ts";
 import { decode, ShadowStore, type Sharing } from "./shadow-store.ts";
-import { A_PROMISE, FLOAT, trapped, type Outside, type Watcher } from "./traps.ts";
+import { A_PROMISE, FLOAT, observed, trapped, type Outside, type Watcher } from "./traps.ts";
 import { UNKNOWN } from "./unknown-traps.ts";
 import { describe, DeterminismViolation, type Hazard } from "./violation.ts";
 
@@ -78,6 +78,7 @@ export function guardWith(app: StateMachine, options: GuardOptions & Pick<Subjec
       second: () => first,
       reloaded: freshInstances(() => file.load()),
       file,
+      isThorough: file.isSealed ? thoroughCalls() : undefined,
       refusesUnknown,
       warn,
     });
@@ -95,6 +96,8 @@ interface Subject {
   readonly second: () => Application;
   readonly reloaded: (() => Application) | undefined;
   readonly file?: RulesFile;
+  /** Present for a sealed file, which needs no traps. It says whether the next call gets the slow checks. */
+  readonly isThorough?: (() => boolean) | undefined;
   readonly refusesUnknown?: boolean | undefined;
   /** Takes the findings that are no violations, because earlier releases have accepted them. */
   readonly warn: (topic: string, text: string) => void;
@@ -255,12 +258,13 @@ function check(
   const hazards: Hazard[] = [];
   const watcher = watcherOf(subject, hazards);
   const workBefore = meter?.used ?? 0;
+  const isThorough = subject.isThorough?.();
   function run(app: Application, sharing: Sharing, own: Watcher, how: Make): Run {
+    const watch: Setting["watch"] = (body) =>
+      isThorough === undefined ? trapped(own, body) : observed(own, isThorough && !own.isSilent, body);
     if (meter !== undefined) meter.used = workBefore;
     const done = withGlobalsOf(app, () =>
-      runOnce({ watcher: own, base, meter }, sharesValues === true ? sharing : undefined, (...parts) =>
-        how(app, ...parts),
-      ),
+      runOnce({ watch, base, meter }, sharesValues === true ? sharing : undefined, (...parts) => how(app, ...parts)),
     );
     if (done.outcome.type === "returned") disown(done.outcome.value);
     return done;
@@ -306,13 +310,13 @@ function isOfSchema(hazard: Hazard, ...runs: readonly Run[]): boolean {
 }
 
 interface Setting {
-  readonly watcher: Watcher;
+  readonly watch: (body: (outside: Outside) => unknown) => unknown;
   readonly base: AppReader;
   readonly meter: Meter | undefined;
 }
 
 function runOnce(
-  { watcher, base, meter }: Setting,
+  { watch, base, meter }: Setting,
   sharing: Sharing | undefined,
   call: (store: ShadowStore, outside: Outside, effects: (made: ShadowEffects) => ShadowEffects) => unknown,
 ): Run {
@@ -322,7 +326,7 @@ function runOnce(
     try {
       return {
         type: "returned",
-        value: trapped(watcher, (untrapped) => {
+        value: watch((untrapped) => {
           const outside: Outside = (framework) => untrapped(() => unmetered(meter, framework));
           store = new ShadowStore(base, outside, sharing, meter);
           return call(store, outside, (made) => (effects = made));

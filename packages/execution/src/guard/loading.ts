@@ -3,9 +3,8 @@
  * each call cannot see that, because the module keeps the value.
  */
 import { observeMachine } from "./traps.ts";
-import { UNKNOWN } from "./unknown-traps.ts";
 
-export interface LoadFinding {
+interface LoadFinding {
   readonly api: string;
   readonly why: string;
   /** The code that has made the call. Lines and columns count from 1. */
@@ -14,12 +13,11 @@ export interface LoadFinding {
 
 /** The most findings that are kept while modules load. Later ones are dropped. */
 const FINDINGS_MAX = 64;
-/** The guard's own frames on the stack of a finding. The trap of an unknown built-in has more. */
+/** The guard's own frames on the stack of a finding. */
 const TRAP_FRAMES = 3;
-const UNKNOWN_TRAP_FRAMES = 6;
 
 /** Returns the first frame outside the guard. The guard's own frames are those before the first trap. */
-function callerOf(why: string): LoadFinding["caller"] | undefined {
+function callerOf(): LoadFinding["caller"] | undefined {
   const { prepareStackTrace, stackTraceLimit } = Error;
   try {
     Error.stackTraceLimit = 12;
@@ -27,7 +25,7 @@ function callerOf(why: string): LoadFinding["caller"] | undefined {
     const frames = new Error("a probe").stack as unknown as readonly NodeJS.CallSite[];
     const fileOf = (frame: NodeJS.CallSite | undefined): string => frame?.getScriptNameOrSourceURL() ?? "";
     // The frames are this function, the note, and then the trap, which a bundler may have put into other files.
-    const own = new Set(frames.slice(0, why === UNKNOWN ? UNKNOWN_TRAP_FRAMES : TRAP_FRAMES).map(fileOf));
+    const own = new Set(frames.slice(0, TRAP_FRAMES).map(fileOf));
     const frame = frames.find((each) => fileOf(each) !== "" && !own.has(fileOf(each)));
     return frame && { file: fileOf(frame), line: frame.getLineNumber() ?? 1, column: frame.getColumnNumber() ?? 1 };
   } finally {
@@ -35,46 +33,21 @@ function callerOf(why: string): LoadFinding["caller"] | undefined {
   }
 }
 
-function observe(
-  isWanted: (file: string) => boolean,
-  findsUnknown: boolean,
-): { readonly stop: () => readonly LoadFinding[] } {
-  const findings = new Map<string, LoadFinding>();
-  const restore = observeMachine((api, why) => {
-    const caller = callerOf(why);
-    if (caller === undefined || !isWanted(caller.file) || findings.size >= FINDINGS_MAX) return;
-    findings.set(`${api} ${caller.file} ${caller.line}`, { api, why, caller });
-  }, findsUnknown);
-  return {
-    stop() {
-      restore();
-      return [...findings.values()];
-    },
-  };
-}
-
-/** Calls `load`, and returns its result with the findings. */
-export function noteWhileLoading<T>(load: () => T): { readonly value: T; readonly findings: readonly LoadFinding[] } {
-  const { stop } = observe((file) => !file.startsWith("node:"), true);
-  let findings: readonly LoadFinding[] = [];
-  let value: T;
-  try {
-    value = load();
-  } finally {
-    findings = stop();
-  }
-  return { value, findings };
-}
-
 /** Other code, such as Yarn's loader, runs while a module is imported. Only the calls from the user's own files count. */
 const isOwnFile = (file: string): boolean => !/^node:|[\\/](node_modules|dist)[\\/]|[\\/]\.pnp\./.test(file);
 
 /** Waits for `load`, and reports each finding as a warning. */
 export async function watchLoading<T>(load: () => Promise<T>, warn: (text: string) => void): Promise<T> {
-  const { stop } = observe(isOwnFile, false);
+  const findings = new Map<string, LoadFinding>();
+  const restore = observeMachine((api, why) => {
+    const caller = callerOf();
+    if (caller === undefined || !isOwnFile(caller.file) || findings.size >= FINDINGS_MAX) return;
+    findings.set(`${api} ${caller.file} ${caller.line}`, { api, why, caller });
+  });
   try {
     return await load();
   } finally {
-    for (const { api, why, caller } of stop()) warn(`${caller.file} uses ${api} while it loads: ${why}`);
+    restore();
+    for (const { api, why, caller } of findings.values()) warn(`${caller.file} uses ${api} while it loads: ${why}`);
   }
 }

@@ -8,10 +8,12 @@
  */
 import { createHook } from "node:async_hooks";
 import process from "node:process";
+import { promiseHooks } from "node:v8";
 import { isCalledByNode } from "./caller.ts";
 import { withLogging } from "./logging.ts";
+import { listening } from "./sealed-calls.ts";
 import { setUnknownTraps, UNKNOWN } from "./unknown-traps.ts";
-import { setVersionTraps, WATCHED } from "./version-traps.ts";
+import { setVersionTraps, STACK_WATCHED, WATCHED, type Watched } from "./version-traps.ts";
 
 const CLOCK = "use `time` of the context instead";
 const RANDOM = "use `random()` of the context instead";
@@ -74,7 +76,7 @@ const TRAPPED_APIS: readonly TrappedApis[] = [
   of(
     Date.prototype,
     "date",
-    "getDate getDay getFullYear getHours getMinutes getMonth getTimezoneOffset getYear setDate setFullYear setHours setMinutes setMonth setYear",
+    "getDate getDay getFullYear getHours getMinutes getMonth getSeconds getTimezoneOffset getYear setDate setFullYear setHours setMilliseconds setMinutes setMonth setSeconds setYear",
     ZONE,
   ),
   of(Date.prototype, "date", "toString toDateString toTimeString", ZONE),
@@ -114,6 +116,45 @@ export interface Watcher {
   readonly isSilent: boolean;
 }
 
+/**
+ * Runs a call of a sealed rules file, which reports its forbidden calls itself. `isThorough` adds the slow traps for
+ * what no file can hide: long lists of arguments, and the methods that a later Node adds to its classes.
+ */
+export function observed<T>(
+  { forbids, noteVersion, isSilent }: Watcher,
+  isThorough: boolean,
+  call: (outside: Outside) => T,
+): T {
+  const trap = {
+    armed: false,
+    trip: (api: string, why: string) => void (trap.armed && outside(() => forbids(api, why))),
+  };
+  const outside: Outside = (framework) => disarmed(trap, framework);
+  const undo = [promiseHooks.onInit(() => trap.trip(A_PROMISE, LATER)) as () => void];
+  try {
+    if (isThorough) setLaterTraps(trap, noteVersion, STACK_WATCHED, undo, true);
+    trap.armed = true;
+    return listening({ note: trap.trip, print: isSilent ? () => undefined : outside }, () => call(outside));
+  } finally {
+    trap.armed = false;
+    for (const restore of undo.reverse()) restore();
+  }
+}
+
+/** Observes what differs between versions of Node. The search for unknown built-ins is slow. */
+function setLaterTraps(
+  trap: Trap,
+  note: Note,
+  watched: readonly Watched[],
+  undo: (() => void)[],
+  searches: boolean,
+): void {
+  setVersionTraps((api, why) => trap.armed && disarmed(trap, () => note(api, why)), watched, undo);
+  const checkUnknown = (api: string, top: object): void =>
+    void (trap.armed && disarmed(trap, () => isCalledByNode(top) || note(api, UNKNOWN)));
+  if (searches) setUnknownTraps(checkUnknown, isTrapped, undo);
+}
+
 /** Runs `call` with every trap set, and restores the original APIs even if it throws. */
 export function trapped<T>({ forbids, noteVersion, isSilent }: Watcher, call: (outside: Outside) => T): T {
   const note = (api: string, why: string): boolean => disarmed(trap, () => forbids(api, why));
@@ -129,11 +170,8 @@ export function trapped<T>({ forbids, noteVersion, isSilent }: Watcher, call: (o
   return withLogging(isSilent ? () => undefined : outside, () => {
     try {
       setTraps(trap, undo);
-      setVersionTraps((api, why) => trap.armed && outside(() => noteVersion(api, why)), undo);
-      const checkUnknown = (api: string, top: object): void =>
-        void (trap.armed && outside(() => isCalledByNode(top) || noteVersion(api, UNKNOWN)));
-      // The search is slow, and a repeated run uses what the first one has used.
-      if (!isSilent) setUnknownTraps(checkUnknown, isTrapped, undo);
+      // A repeated run uses what the first one has used.
+      setLaterTraps(trap, noteVersion, WATCHED, undo, !isSilent);
       watch.enable();
       trap.armed = true;
       return call(outside);
@@ -162,17 +200,14 @@ function setTraps(trap: Trap, undo: (() => void)[], apis: readonly TrappedApis[]
 }
 
 /**
- * Records every use of the clock, randomness, the locale, the time zone and inexact arithmetic, and lets it go on. With
- * `findsUnknown`, it also records unknown built-ins. Returns the function that restores the original APIs.
+ * Records every use of the clock, randomness, the locale, the time zone and inexact arithmetic, and lets it go on.
+ * Returns the function that restores the original APIs.
  */
-export function observeMachine(note: Note, findsUnknown: boolean): () => void {
+export function observeMachine(note: Note): () => void {
   const undo: (() => void)[] = [];
   const apis = TRAPPED_APIS.filter(({ why }) => [CLOCK, RANDOM, LOCALE, ZONE, FLOAT].includes(why));
   const trap = { armed: true, trip: note };
   setTraps(trap, undo, apis);
-  const checkUnknown = (api: string, top: object): void =>
-    void (trap.armed && disarmed(trap, () => isCalledByNode(top) || note(api, UNKNOWN)));
-  if (findsUnknown) setUnknownTraps(checkUnknown, isTrapped, undo);
   return () => {
     trap.armed = false; // A module may have kept one of the traps.
     for (const restore of undo.reverse()) restore();
@@ -285,4 +320,4 @@ function checkDate({ trip }: Trap, args: readonly unknown[]): void {
  * everywhere.
  */
 const isLocal = (text: string): boolean =>
-  !/^\d{4}(-\d\d(-\d\d)?)?$|^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/.test(text);
+  !/^\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01])(T\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d))?)?)?$/.test(text);

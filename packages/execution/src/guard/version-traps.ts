@@ -8,7 +8,7 @@ const STACK = "a long list of arguments overflows the stack on some machines and
 const RANDOM = "use `random()` of the context instead";
 
 /** Far fewer arguments than the stack holds, so that a test need not be close to the limit. */
-const ARGUMENTS_MAX = 1_000;
+const ARGUMENTS_MAX = 4_096;
 
 type Note = (api: string, why: string) => unknown;
 type Undo = (() => void)[];
@@ -25,13 +25,17 @@ export interface Watched {
 const isLong = (args: readonly unknown[]): boolean => args.length > ARGUMENTS_MAX;
 const isOtherEncoding = ([label = "utf-8"]: readonly unknown[]): boolean => !/^utf-?8$/i.test(String(label));
 
+export const STACK_WATCHED: readonly Watched[] = [
+  { owner: String, name: "String", keys: "fromCharCode fromCodePoint", why: STACK, counts: isLong },
+  { owner: Math, name: "Math", keys: "max min", why: STACK, counts: isLong },
+];
+
 /** A use of these is a violation in every rules file. `unknown-traps.ts` finds all other additions of later versions. */
 export const WATCHED: readonly Watched[] = [
   { owner: URL, name: "URL", keys: "canParse parse", why: URLS },
   { owner: globalThis, name: "globalThis", keys: "URL", why: URLS },
   { owner: globalThis, name: "globalThis", keys: "TextDecoder", why: ENCODINGS, counts: isOtherEncoding },
-  { owner: String, name: "String", keys: "fromCharCode fromCodePoint", why: STACK, counts: isLong },
-  { owner: Math, name: "Math", keys: "max min", why: STACK, counts: isLong },
+  ...STACK_WATCHED,
   { owner: crypto, name: "crypto", keys: "randomBytes randomFillSync randomInt randomUUID", why: RANDOM },
 ];
 
@@ -72,8 +76,8 @@ function watchingMessage(note: Note): ProxyHandler<object> {
 }
 
 /** Adds the functions that restore the original APIs to `undo`. */
-export function setVersionTraps(note: Note, undo: Undo): void {
-  for (const { owner, name, keys, why, counts = () => true } of WATCHED) {
+export function setVersionTraps(note: Note, watched: readonly Watched[], undo: Undo): void {
+  for (const { owner, name, keys, why, counts = () => true } of watched) {
     for (const key of keys.split(" ")) {
       const handler: ProxyHandler<object> = {
         apply(target, self, args) {

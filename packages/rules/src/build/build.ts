@@ -1,16 +1,28 @@
 /** Builds the rules file of an application's version, and never changes an existing one by accident. */
-import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
-import { SourceMap, type SourceMapPayload } from "node:module";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { SourceMap, type SourceMapPayload, type SourceMapping } from "node:module";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { CommandError, EXIT, rulesFileName, toHex, versionOf, type Application } from "@narses/core";
 import { sha256 } from "@narses/crypto";
-import { isolated, noteWhileLoading, UNKNOWN } from "@narses/execution";
+import { isolated, listening } from "@narses/execution";
 import { evaluatorOf } from "../evaluate.ts";
 import { withFixedMath, withMathOfNode } from "./arithmetic.ts";
+import { versionIn } from "../load.ts";
+import { SEALED_MARK } from "../provided.ts";
+import { HOST } from "../sealed/forbidden.ts";
 import { refusal } from "../refusal.ts";
 import { bundleRules, type Bundle } from "./bundle.ts";
-import { withNeededRelease } from "./needed-release.ts";
+import { asOfRelease07, asSealed } from "./needed-release.ts";
 import { renamingWarnings } from "./renamed.ts";
 import { syncNames } from "./sync-names.ts";
 
@@ -29,28 +41,62 @@ export interface BuiltRules {
 /** Git must not convert line endings, because that would change the hash. */
 const ATTRIBUTES = "* -text\n";
 
+/** Returns the innermost position of the stack that lies in this script. */
+function callerIn(url: string): { readonly line: number; readonly column: number } {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (_error, frames) => frames;
+  const frames = new TypeError("a probe").stack as unknown as readonly NodeJS.CallSite[];
+  Error.prepareStackTrace = prepareStackTrace;
+  const frame = frames.find((each) => each.getScriptNameOrSourceURL() === url);
+  return { line: frame?.getLineNumber() ?? 1, column: frame?.getColumnNumber() ?? 1 };
+}
+
 /**
- * Loads the bundle under the determinism guard. A finding in a dependency is only a warning, because the user cannot
- * change that code, and libraries often read a clock without any effect.
+ * Loads the bundle, and reports what it asks of its machine meanwhile. A finding in a dependency is only a warning,
+ * because the user cannot change that code, and libraries often read a clock without any effect.
  */
-function tryLoading(entry: string, { text, map, sources }: Bundle): { app: Application; warnings: readonly string[] } {
-  const positions = new SourceMap(map as SourceMapPayload);
-  const evaluate = evaluatorOf(withNeededRelease(withFixedMath(text)), entry);
-  const { value: app, findings } = noteWhileLoading(() => isolated(evaluate).value);
-  const placed = findings.flatMap(({ api, why, caller }) => {
-    if (caller.file !== pathToFileURL(entry).href) return [];
-    const origin = positions.findEntry(caller.line - 1, caller.column - 1);
-    const { originalSource = "", originalLine = 0 } = origin as { originalSource?: string; originalLine?: number };
-    const text = `${originalSource}:${originalLine + 1} uses ${api} while it loads: ${why}`;
-    const isOwn = sources.get(originalSource)?.dependency === undefined;
-    // Most libraries look for newer built-ins while they load, and have their own code for a Node without them.
-    if (why === UNKNOWN && !isOwn) return [];
-    return [{ text, isRefused: isOwn && why !== UNKNOWN }];
-  });
-  const own = placed.filter(({ isRefused }) => isRefused).map(({ text }) => text);
+function tryLoading(entry: string, text: string, bundle: Bundle): { app: Application; warnings: readonly string[] } {
+  const positions = new SourceMap(bundle.map as SourceMapPayload);
+  const url = pathToFileURL(entry).href;
+  const found = new Map<string, { readonly isOwn: boolean; readonly isOfHost: boolean }>();
+  function note(api: string, why: string): void {
+    const { line, column } = callerIn(url);
+    const origin: Partial<SourceMapping> = positions.findEntry(line - 1, column - 1);
+    const { originalSource = "", originalLine = 0 } = origin;
+    const isOwn = bundle.sources.get(originalSource)?.dependency === undefined;
+    found.set(`${originalSource}:${originalLine + 1} uses ${api} while it loads: ${why}`, {
+      isOwn,
+      isOfHost: why === HOST,
+    });
+  }
+  const evaluate = evaluatorOf(text, entry);
+  const app = listening({ note, print: (write) => write() }, () => isolated(evaluate).value);
+  const own = [...found].flatMap(([finding, { isOwn }]) => (isOwn ? [finding] : []));
   if (own.length > 0) throw refusal([`${entry} would not give the same rules on every machine:`, ...own].join("\n  "));
-  const advice = "This is harmless unless a result or a stored value depends on it";
-  return { app, warnings: placed.map(({ text }) => `${text}. ${advice}`) };
+  // Most libraries look at the environment while they load, and have their own code for one that is empty.
+  const warnings = [...found].flatMap(([finding, { isOfHost }]) => (isOfHost ? [] : [finding]));
+  return { app, warnings: warnings.map((finding) => `${finding}. It gets the same fixed answer on every replica`) };
+}
+
+const endingOf = (name: string): string => `//# sourceMappingURL=${name}.map\n`;
+const hashOf = (text: string): string => toHex(sha256(Buffer.from(text)));
+
+const packagesOf = ({ sources }: Bundle): readonly string[] =>
+  [...new Set([...sources.values()].flatMap(({ dependency }) => dependency ?? []))].sort();
+
+/** A cluster may have approved the file that an older release has made of this very source. That file stays. */
+async function olderFileOf(entry: string, folder: string): Promise<BuiltRules | undefined> {
+  const version = Math.max(0, ...(existsSync(folder) ? readdirSync(folder).map(versionIn) : []));
+  const name = rulesFileName(version);
+  const file = join(folder, name);
+  const found = version === 0 ? SEALED_MARK : readFileSync(file, "utf8");
+  if (found.startsWith(SEALED_MARK)) return undefined;
+  const bundle = await bundleRules(entry, false);
+  const fixed = withFixedMath(bundle.text);
+  if (![withMathOfNode(bundle.text), fixed, asOfRelease07(fixed)].some((text) => text + endingOf(name) === found))
+    return undefined;
+  const warning = `${file} comes from an older release, and can still read its machine's clock, zone and locale. Your next version cannot`;
+  return { file, version, hash: hashOf(found), isNew: false, packages: packagesOf(bundle), warnings: [warning] };
 }
 
 function writeWhole(path: string, text: string): void {
@@ -69,19 +115,18 @@ export async function buildRules(
 ): Promise<BuiltRules> {
   if (statSync(source, { throwIfNoEntry: false })?.isFile() !== true)
     throw refusal(`there is no file ${source}; name the module that exports your application as \`app\``);
+  const older = await olderFileOf(realpathSync(source), folder);
+  if (older !== undefined) return older;
   const bundle = await bundleRules(realpathSync(source));
-  const { app, warnings } = tryLoading(source, bundle);
+  const body = asSealed(withFixedMath(bundle.text));
+  const { app, warnings } = tryLoading(source, body, bundle);
   const version = versionOf(app);
   if (!Number.isSafeInteger(version) || version < 1 || version > 0xffff_ffff)
     throw refusal(`the version in ${source} must be an integer of at least 1, got ${String(version)}`);
   const name = rulesFileName(version);
   const file = join(folder, name);
-  const ending = `//# sourceMappingURL=${name}.map\n`;
   const found = existsSync(file) ? readFileSync(file, "utf8") : undefined;
-  const unmarked = withFixedMath(bundle.text) + ending;
-  // A cluster may have approved the file that release 0.5 or 0.6 has made of this very source.
-  const isOfOlderRelease = found === withMathOfNode(bundle.text) + ending || found === unmarked;
-  const text = isOfOlderRelease ? found : withNeededRelease(unmarked);
+  const text = body + endingOf(name);
   const isNew = found !== text;
   if (isNew && found !== undefined && !replace) {
     const problem =
@@ -97,7 +142,6 @@ export async function buildRules(
     writeWhole(file, text);
     syncNames(resolve(folder), firstMade);
   }
-  const packages = [...new Set([...bundle.sources.values()].flatMap(({ dependency }) => dependency ?? []))].sort();
-  const hash = toHex(sha256(Buffer.from(text)));
-  return { file, version, hash, isNew, packages, warnings: [...warnings, ...renamingWarnings(bundle)] };
+  const all = [...warnings, ...renamingWarnings(bundle)];
+  return { file, version, hash: hashOf(text), isNew, packages: packagesOf(bundle), warnings: all };
 }

@@ -1,0 +1,51 @@
+/** A `Buffer` in plain JavaScript, from the package `buffer`. It adds what Node has gained since that was written. */
+import { Buffer as Library } from "buffer/index.js";
+import { noteForbidden } from "@narses/execution";
+
+type Method = (this: unknown, ...args: unknown[]) => unknown;
+
+const isUrlSafe = (encoding: unknown): boolean =>
+  typeof encoding === "string" && encoding.toLowerCase() === "base64url";
+const isOfDigits = (encoding: unknown): boolean =>
+  typeof encoding === "string" && /^(hex|base64(url)?)$/i.test(encoding);
+
+/** Replaces a method with one that changes its arguments first. */
+function adapt(owner: object, name: string, change: (args: unknown[]) => unknown[]): void {
+  const method = Reflect.get(owner, name) as Method;
+  Reflect.set(owner, name, function adapted(this: unknown, ...args: unknown[]): unknown {
+    return method.apply(this, change(args));
+  });
+}
+
+/** The library's decoder of base64 takes both alphabets. */
+function decodable([text, ...rest]: unknown[]): unknown[] {
+  if (typeof text !== "string") return [text, ...rest];
+  if (rest.some(isOfDigits) && /[^\0-\x7f]/.test(text)) {
+    const why = "versions of Node read it differently. Check the text first, for example in the schema";
+    const api = "Buffer with hex or base64 that is not ASCII";
+    noteForbidden(api, why);
+    throw new TypeError(`${api} is refused: ${why}`);
+  }
+  return [text, ...rest.map((arg) => (isUrlSafe(arg) ? "base64" : arg))];
+}
+
+/** Node takes any bytes where the library demands a `Buffer`. */
+const withBuffer = ([first, ...rest]: unknown[]): unknown[] => [
+  first instanceof Uint8Array ? Library.from(first.buffer as ArrayBuffer, first.byteOffset, first.length) : first,
+  ...rest,
+];
+
+const { prototype } = Library;
+for (const name of ["from", "byteLength"]) adapt(Library, name, decodable);
+for (const name of ["write", "fill"]) adapt(prototype, name, decodable);
+for (const name of ["equals", "copy", "indexOf", "lastIndexOf", "fill"]) adapt(prototype, name, withBuffer);
+adapt(Library, "isEncoding", ([name]) => [isUrlSafe(name) ? "base64" : name]);
+
+const toText = Reflect.get(prototype, "toString") as Method;
+Reflect.set(prototype, "toString", function toString(this: unknown, ...args: unknown[]): unknown {
+  if (!isUrlSafe(args[0])) return toText.apply(this, args);
+  const text = toText.call(this, "base64", ...args.slice(1)) as string;
+  return text.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+});
+
+export const SealedBuffer = Library as unknown as BufferConstructor;

@@ -1,0 +1,37 @@
+/**
+ * Keeps stack traces from the rules, because they name files and frames of the machine. V8 formats a trace when it is
+ * first read, so the replica's log still gets the trace of an error that the rules have not read.
+ */
+import type { Application, StandardSchema } from "@narses/core";
+
+const firstLine = (error: Error): string => Error.prototype.toString.call(error);
+let usual: unknown;
+
+export function withoutStacks<T>(run: () => T): T {
+  // A time limit may have ended the last call before it could restore the format.
+  if (Error.prepareStackTrace !== firstLine) usual = Error.prepareStackTrace;
+  Error.prepareStackTrace = firstLine;
+  try {
+    return run();
+  } finally {
+    Error.prepareStackTrace = usual as typeof Error.prepareStackTrace;
+  }
+}
+
+function schemaWithoutStacks(schema: StandardSchema | undefined): StandardSchema | undefined {
+  const standard = schema?.["~standard"];
+  if (standard === undefined) return schema;
+  return { "~standard": { ...standard, validate: (value) => withoutStacks(() => standard.validate(value)) } };
+}
+
+export function appWithoutStacks(app: Application): Application {
+  const { version, oldestVersion, sharesValues } = app;
+  const [operation, question] = [app.operation, app.question].map(schemaWithoutStacks);
+  const own: Record<string, unknown> = { version, oldestVersion, sharesValues, operation, question };
+  for (const name of ["apply", "query", "genesis", "upgrade", "mayRead", "partyOf", "notices"] as const) {
+    const method: unknown = app[name];
+    if (typeof method !== "function") continue;
+    own[name] = (first: unknown, second: unknown): unknown => withoutStacks(() => method.call(app, first, second));
+  }
+  return own as unknown as Application;
+}
