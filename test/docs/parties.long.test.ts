@@ -119,7 +119,7 @@ async function proveAndVerify(party: Party, command: string): Promise<void> {
 async function reconfigure([acme, birch, cobalt, delta]: Parties): Promise<void> {
   await acme.run("cluster plan withdrawn.json --set requestTimeoutTicks=700 --dir home");
   await acme.run("cluster approve withdrawn.json --home home");
-  await acme.run("cluster withdraw withdrawn.json --home home --dir home --client-key user.key");
+  await acme.run("cluster withdraw withdrawn.json --home home --dir home");
 
   await birch.run("cluster plan signed.json --set requestTimeoutTicks=800 --dir home");
   await birch.run("cluster sign signed.json --home home --dry-run");

@@ -6,7 +6,7 @@ export { saveSnapshot, type SnapshotInfo, type SnapshotOptions, type SnapshotPro
 export { certifiedBlock, lastLogged, runningSource, stoppedSource, type StateSource } from "./backup/source.ts";
 export { verifySnapshot } from "./backup/verify.ts";
 export { MEMBER_FILE_BYTES_MAX } from "./home/member-file.ts";
-export { CLUSTER_FILE_BYTES_MAX, loadCluster, parseCluster } from "./home/cluster-file.ts";
+export { CLUSTER_FILE_BYTES_MAX, loadCluster, parseCluster, untilFirstProblem } from "./home/cluster-file.ts";
 export {
   createCluster,
   createClusterWith,

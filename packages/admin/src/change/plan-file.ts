@@ -5,15 +5,15 @@
 import { AdminError, fromHex, REPLICAS_MAX, toHex, type ClusterConfig, type Digest } from "@narses/core";
 import { configDigestOf, planProblem, stepTextsOf, termsOf, type ClusterChange } from "@narses/client";
 import { writeSynced } from "@narses/storage";
-import { parseCluster, trialOf } from "@narses/host";
+import { parseCluster, trialOf, untilFirstProblem } from "@narses/host";
 import { readJsonFile } from "@narses/storage/input-file";
 import * as z from "zod";
 
 /** A larger plan, or decision to abandon an operation, is refused. */
 export const PLAN_FILE_BYTES_MAX: number = 32 << 20;
 
-export const signatureList: z.ZodType<{ key: string; signature: string }[]> = z.array(
-  z.strictObject({ key: z.string().regex(/^[0-9a-f]{64}$/), signature: z.string().regex(/^[0-9a-f]{128}$/) }),
+export const signatureList: z.ZodType<{ key: string; signature: string }[]> = untilFirstProblem(
+  z.array(z.strictObject({ key: z.string().regex(/^[0-9a-f]{64}$/), signature: z.string().regex(/^[0-9a-f]{128}$/) })),
 );
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const heading = {
@@ -36,10 +36,12 @@ const single = z.strictObject({ ...heading, ...step }).transform(({ clusterId, e
 }));
 const several = z.strictObject({
   ...heading,
-  steps: z
-    .array(z.strictObject({ after: hash, ...step }))
-    .min(1)
-    .max(REPLICAS_MAX),
+  steps: untilFirstProblem(
+    z
+      .array(z.strictObject({ after: hash, ...step }))
+      .min(1)
+      .max(REPLICAS_MAX),
+  ),
 });
 
 /** One step of a plan: the change from one epoch to the next. */

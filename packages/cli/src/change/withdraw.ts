@@ -1,15 +1,15 @@
 /** `cluster withdraw`: a signer takes its signature back, and the cluster records that. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { Epochs } from "@narses/client";
-import { clientsChoiceOf, type ClusterConfig, type SigningKey } from "@narses/core";
+import { Epochs, type AppClient } from "@narses/client";
+import type { ClusterConfig, SigningKey } from "@narses/core";
 import { loadHomeFiles } from "@narses/host";
 import { fetchPlan, plural, withdrawSignature } from "@narses/admin";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import { argument, type Args, type CommandContext } from "../context.ts";
-import { adminOptions, withClient } from "../administration.ts";
+import { adminOptions } from "../administration.ts";
+import { openWithKey } from "../connection.ts";
 import { planOrId } from "./plan-or-id.ts";
+import { submitterOf } from "./submitter.ts";
 
 export interface WithdrawFlags extends ClientFlags {
   readonly home?: string;
@@ -41,15 +41,13 @@ export async function withdraw(
   const cluster = await clusterOf(flags);
   const options = { ...adminOptions(context, flags), key };
   const steps = typeof wanted === "string" ? await fetchPlan(cluster, wanted, options) : wanted;
-  // `--key` names the signer here. An open cluster takes the withdrawal from any client key.
-  const { key: _signer, clientKey, ...rest } = flags;
-  const isOpen = clientsChoiceOf(new Epochs(cluster).current.cluster) === "open";
-  const opening = { cluster, signal, note: output.note, throwawayKey: isOpen && clientKey === undefined };
-  // A party's home has its client key too.
-  const own = flags.dir === undefined && flags.home !== undefined ? join(flags.home, "admin.key") : undefined;
-  const path = clientKey ?? (own !== undefined && !existsSync("admin.key") && existsSync(own) ? own : undefined);
-  const submitter = { ...rest, ...(path !== undefined && { key: path }) };
-  const result = await withClient(submitter, opening, (client) => withdrawSignature(client, steps, options));
+  // `--key` names the signer here.
+  const { key: _signer, ...rest } = flags;
+  const submitter = await submitterOf(flags, key, [new Epochs(cluster).current.cluster]);
+  const connection = await openWithKey(rest, { cluster, signal, note: output.note }, submitter);
+  const result = await withdrawSignature(connection.client as AppClient, steps, options).finally(() =>
+    connection.close(),
+  );
   const outlook = outlookText(file, result.remaining.length, result.needed);
   output.result(result, `the signature is withdrawn in block ${result.block}\n${outlook}`);
   return undefined;

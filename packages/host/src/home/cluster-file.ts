@@ -31,7 +31,7 @@ import { continuedBy, linkFilesBeside, type LinkFile } from "./link-files.ts";
 export const CLUSTER_FILE_BYTES_MAX: number = 512 << 20;
 
 /** Checks a list only up to its first wrong element. The problems of a million elements would fill the memory. */
-function untilFirstProblem<List extends z.ZodArray>(list: List): z.ZodType<z.output<List>> {
+export function untilFirstProblem<List extends z.ZodArray>(list: List): z.ZodType<z.output<List>> {
   return z.preprocess((value) => {
     if (!Array.isArray(value)) return value;
     const wrong = value.findIndex((element) => !z.safeParse(list.element, element).success);
