@@ -43,26 +43,3 @@ export function textOf(text = ""): string {
 
 /** Like `textOf`, but replaces non-ASCII characters with "?", as programs do when an encoding lacks them. */
 export const asciiOf = (text: string | undefined): string => textOf(text).replace(/[^\0-\x7f]/g, "?");
-
-/**
- * Converts 2026-01-31, 31.1.2026 or 1/31/2026 to YYYY-MM-DD. Returns undefined for other text, and when day and month
- * are ambiguous.
- */
-export function dateOf(text: string): string | undefined {
-  const [, year = "", month = "", day = ""] = /^(\d{4})-(\d\d?)-(\d\d?)$/.exec(text) ?? [];
-  const [, first = day, mark = ".", second = month, last = year] =
-    /^(\d\d?)([./])(\d\d?)\2(\d{4}|\d\d)$/.exec(text) ?? [];
-  if (last === "" || (mark === "/" && Number(first) <= 12 && Number(second) <= 12)) return undefined;
-  const [days, months] = mark === "/" && Number(second) > 12 ? [second, first] : [first, second];
-  return `${last.padStart(4, "20")}-${months.padStart(2, "0")}-${days.padStart(2, "0")}`;
-}
-
-/**
- * Returns one common form for 1-2, 2-1, 2-Jan and 1-Feb. A spreadsheet may turn either number into either date, so they
- * cannot be distinguished. Returns undefined for other text.
- */
-export function dayOf(text: string): string | undefined {
-  const [, day, month = ""] = /^(\d\d?)-(\d\d?|[a-z]+)$/i.exec(text) ?? [];
-  const numbers = [Number(day), MONTHS.get(month.toLowerCase()) ?? Number(month)];
-  return numbers.every((number) => number >= 1 && number <= 31) ? numbers.sort((a, b) => a - b).join("-") : undefined;
-}
