@@ -91,9 +91,9 @@ describe.runIf(HAS_PYTHON)("the reference verifier", () => {
   });
 
   test("sends the holder of an old receipt to the old cluster's file only after a restore", async () => {
-    const input = inputOf("receipt-file") as ReturnType<typeof inputOf> & { readonly cluster: string };
+    const input = inputOf("receipt-file");
     const against = (genesis: object): Promise<Ended> =>
-      verify({ ...input, cluster: JSON.stringify({ ...JSON.parse(input.cluster), genesis }) });
+      verify({ ...input, cluster: JSON.stringify({ ...JSON.parse(input.cluster), genesis }) } as Input);
     expect((await against({ "narses/restored": {} })).stderr).toContain("the old cluster's last file");
     expect((await against({ other: {} })).stderr).toMatch(/^refused by (?!.*old cluster)/);
   });
