@@ -108,5 +108,5 @@ test("a later step cannot be applied after some other change", async () => {
   const [, second] = await readPlan(site.path("to-3.0"));
   const connection = await openConnection({ dir: site.path("old"), timeout: 120 });
   const ordering = (connection.client as AppClient).change(second?.change ?? expect.unreachable());
-  await expect(ordering.finally(() => connection.close())).rejects.toThrow("planned to follow another configuration");
+  await expect(ordering.finally(() => connection.close())).rejects.toThrow("CHANGE_VOID");
 });

@@ -15,5 +15,8 @@ export function refuseFailingTimers({ change }: Pick<PlanStep, "change">, refuse
   const advice =
     "Nothing was changed. Let the new version accept such operations, and make a new plan. " +
     "If these timers are meant to fail, make the plan with --fail-timers";
-  throw new AdminError("NOT_READY", "invalid", `${problem}.\n${advice}`, { objections: [problem] });
+  throw new AdminError("NOT_READY", "invalid", `${problem}.\n${advice}`, {
+    objections: [problem],
+    runbook: "operate/upgrades.md",
+  });
 }

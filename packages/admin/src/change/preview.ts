@@ -43,6 +43,7 @@ async function rulesLines(
   if (own.length > 0 && failures.length > 0)
     throw new AdminError("NOT_READY", "invalid", `nothing was signed, because ${failures.join()}`, {
       objections: failures,
+      runbook: "operate/upgrades.md",
     });
   const [first] = done;
   if (first === undefined || done.length < needed)
@@ -83,9 +84,11 @@ export async function previewSteps(steps: readonly OpenStep[], job: Previewing):
     const found = objections({ ...goal, replicas: cluster.replicas }, heard);
     const compatible = `  checked that the clocks and versions of replicas ${reached.join(", ")} are compatible`;
     const rules = steps.find(({ current, next }) => (next.appVersion ?? 1) > (current.appVersion ?? 1));
-    const withRules = heard.flatMap(({ replica, ready }) =>
-      (ready?.versions.latest ?? 0) >= (goal.appVersion ?? 1) ? [replica] : [],
-    );
+    const { appVersion = 1, appHash } = goal;
+    const withRules = heard.flatMap(({ replica, ready }) => {
+      const { latest = 0, hashes } = ready?.versions ?? {};
+      return latest >= appVersion && (appHash === undefined || hashes?.[appVersion] === appHash) ? [replica] : [];
+    });
     return [
       ...(found.length === 0 ? [compatible] : found.map((line) => `warning: ${line}`)),
       ...(rules === undefined ? [] : await rulesLines(rules, withRules, asker, job)),
