@@ -29,7 +29,9 @@ export function hasMistypedIban(id: string): boolean {
   const parts = id.toUpperCase().split(":");
   return parts.some((part) => {
     const length = LENGTHS.get(part.slice(0, 2));
-    if (length === undefined || !hasIbanForm(part) || isIban(part)) return false;
+    // The digits 00, 01 and 99 pass the division, but no IBAN has them.
+    const isRight = isIban(part) && !/^..(00|01|99)/.test(part);
+    if (length === undefined || !hasIbanForm(part) || isRight) return false;
     return parts.length === 1 || Math.abs(part.length - length) <= 1;
   });
 }

@@ -53,6 +53,16 @@ describe("the requested day", () => {
     });
   });
 
+  it.each([
+    ["<DtTm>2027-12-24T24:00:00</DtTm>", "2027-12-25"],
+    ["<DtTm>2027-12-24T23:30:00-12:00</DtTm>", expect.stringMatching(/^2027-12-2[56]$/)],
+    ["<DtTm>2027-12-24T00:00:00+14:00</DtTm>", "2027-12-24"],
+    ["<Date>2027-12-24</Date>", "2027-12-24"],
+  ])("is not earlier than %s", (written, date) => {
+    const file = requested("2027-12-24").replace("<ReqdExctnDt>2027-12-24", `<ReqdExctnDt>${written}`);
+    expect(read(file).payments).toMatchObject([{ date }]);
+  });
+
   it("adds no memo to a mapped row, because the ledger compares memos", () => {
     expect(mapped("24.12.2027", { id: "no" }).payments[0]).not.toHaveProperty("memo");
   });

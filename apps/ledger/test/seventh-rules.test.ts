@@ -40,7 +40,8 @@ test("only rules 7 refuse an IBAN with wrong check digits, and they take ids tha
   const create = (id: string) => ({ type: "account.create", id });
   applied(found(6).apply("a", create("DE23100000020000000010")));
   const bench = found(7);
-  expect(refused(bench.apply("a", create("DE23100000020000000010"))).code).toBe("IBAN_INVALID");
+  for (const id of ["DE23100000020000000010", "DE99370400440000000024"])
+    expect(refused(bench.apply("a", create(id))).code).toBe("IBAN_INVALID");
   for (const id of ["DE23100000020000000001", "AC0000000000001", "RAVENN:IT33RAVE4433510006"])
     applied(bench.apply("a", create(id)));
 });

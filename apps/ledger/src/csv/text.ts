@@ -43,7 +43,7 @@ function markedEncoding(start: string): string | undefined {
 
 /** Returns the encoding in an XML declaration. A declaration that is legible as ASCII cannot be in UTF-16. */
 function declaredEncoding(start: string): string | undefined {
-  const name = /^\s*<\?xml[^>]*encoding=["']([\w.:-]+)["']/.exec(start)?.[1];
+  const name = /^\s*<\?xml[^>]*encoding\s*=\s*["']([\w.:-]+)["']/.exec(start)?.[1];
   return name === undefined || /^utf-?16/i.test(name) ? undefined : name;
 }
 

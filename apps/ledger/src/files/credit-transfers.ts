@@ -4,7 +4,7 @@
  */
 import { SharedValues } from "../csv/compact.ts";
 import { detached } from "../csv/detached.ts";
-import { dueOn, readDate } from "../csv/date.ts";
+import { AS_SOON_AS_POSSIBLE, dueOn, readDate } from "../csv/date.ts";
 import { checkPayment, type FormatOptions, type Payment } from "../csv/formats.ts";
 import { escapedId } from "../csv/id-fault.ts";
 import { idFromContent } from "../csv/mapped-layout.ts";
@@ -109,7 +109,7 @@ function readTransfer(transfer: Group, group: Group, reading: Reading): Payment 
   );
   if ("reason" in read) return read;
   const date = dateOf(group) ?? "";
-  const dated = { ...read.payment, ...text, reference: detached(text.reference), ...dueOn(date) };
+  const dated = { ...read.payment, ...text, reference: detached(text.reference), ...dueOn(dueDayOf(group, date)) };
   const payment = identified(dated, transfer, date, reading);
 
   // Release 0.2 left out the codes of banks, and some of the texts.
@@ -127,7 +127,7 @@ function readTransfer(transfer: Group, group: Group, reading: Reading): Payment 
 }
 
 const writtenDateOf = ({ leaves }: Group): string | undefined =>
-  leaves.get("ReqdExctnDt") ?? leaves.get("ReqdExctnDt/Dt") ?? leaves.get("ReqdExctnDt/DtTm");
+  leaves.get("ReqdExctnDt") ?? leaves.entries().find(([name]) => name.startsWith("ReqdExctnDt/"))?.[1];
 
 /** A date, optionally with a time of day or a time zone. */
 const ISO_DATE = /^\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d.*|Z|[+-]\d\d:?\d\d)?$/;
@@ -138,6 +138,18 @@ function dateOf(group: Group): string | undefined {
   if (written === undefined) return "";
   const day = written.slice(0, 10);
   return ISO_DATE.test(written) && readDate(day, "YYYY-MM-DD") !== undefined ? day : undefined;
+}
+
+/** A time of 24:00, or one in a western zone, can lie on a later day of the importer's calendar than the written one. */
+function dueDayOf(group: Group, day: string): string {
+  const written = writtenDateOf(group) ?? "";
+  const ms = written.includes("T") ? Date.parse(written) : NaN;
+  if (Number.isNaN(ms) || day === AS_SOON_AS_POSSIBLE) return day;
+  const local = Temporal.Instant.fromEpochMilliseconds(ms)
+    .toZonedDateTimeISO(Temporal.Now.timeZoneId())
+    .toPlainDate()
+    .toString();
+  return local > day ? local : day;
 }
 
 /** The maximum number of decimals in a control sum. */

@@ -31,7 +31,7 @@ export function remarkOn(payment: Payment, settled: Settled, plan: ImportPlan): 
   if (replayed && run !== plan.batchId)
     return {
       code: "PAID_BY_OTHER_RUN",
-      message: `run ${run} paid this order in block ${seq}, so it was not paid again; if it is due once more, add --repeat`,
+      message: `run ${run} paid this order in block ${seq}, so it was not paid again; if every row that other runs have paid is due once more, add --repeat`,
     };
   if (equal !== undefined)
     return {

@@ -36,24 +36,6 @@ const NARSES = Object.keys(FROM_NARSES)
   .map((name) => `export const ${name} = /* @__PURE__ */ (() => require("narses").${name})();`)
   .join("\n");
 
-/**
- * No variable can hide a method of strings or numbers, so the build renames those that read the locale. A call then
- * fails with an error that shows the new name. A package's own method of such a name keeps working.
- */
-const LOCALE_METHODS = {
-  localeCompare: "localeCompare_readsTheLocale_useLessThanInstead",
-  toLocaleLowerCase: "toLocaleLowerCase_readsTheLocale_useToLowerCaseInstead",
-  toLocaleUpperCase: "toLocaleUpperCase_readsTheLocale_useToUpperCaseInstead",
-  toLocaleString: "toLocaleString_readsTheLocale_formatInTheClientInstead",
-  toLocaleDateString: "toLocaleDateString_readsTheLocale_formatInTheClientInstead",
-  toLocaleTimeString: "toLocaleTimeString_readsTheLocale_formatInTheClientInstead",
-};
-const WITHOUT_LOCALES = {
-  mangleProps: new RegExp(`^(${Object.keys(LOCALE_METHODS).join("|")})$`),
-  mangleQuoted: true,
-  mangleCache: LOCALE_METHODS,
-};
-
 const refused = (text: string): OnResolveResult => ({ errors: [{ text }] });
 
 /** Returns the result for a module that is not bundled, or undefined for any other. */
@@ -147,14 +129,14 @@ class Sources {
 }
 
 /** `entry` is a real path. @throws CommandError APP_INVALID, which names each file and line at fault. */
-export function bundleRules(entry: string, isSealed = true): Promise<Bundle> {
-  return bundle(entry, false, isSealed).catch(async (error: unknown) => {
-    await bundle(entry, true, isSealed); // It fails in the same way, but names the lines.
+export function bundleRules(entry: string): Promise<Bundle> {
+  return bundle(entry, false).catch(async (error: unknown) => {
+    await bundle(entry, true); // It fails in the same way, but names the lines.
     throw error;
   });
 }
 
-async function bundle(entry: string, keepsLines: boolean, isSealed: boolean): Promise<Bundle> {
+async function bundle(entry: string, keepsLines: boolean): Promise<Bundle> {
   const { build } = await import("esbuild");
   const sources = new Sources(entry, keepsLines);
   const built = await build({
@@ -170,7 +152,6 @@ async function bundle(entry: string, keepsLines: boolean, isSealed: boolean): Pr
     define: { "process.env.NODE_ENV": '"production"' },
     logOverride: { "empty-import-meta": "error", "unsupported-dynamic-import": "error" },
     banner: { js: "// `narses build` made this file. The parties approve its hash, so never edit it." },
-    ...(isSealed && WITHOUT_LOCALES),
     sourcemap: "external",
     logLevel: "silent",
     plugins: [{ name: NAMESPACE, setup: (plugin) => sources.setup(plugin) }],
