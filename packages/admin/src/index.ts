@@ -11,7 +11,15 @@ export {
 export { giveBlocksBack, type BlockSource, type Taken } from "./archive/give-back.ts";
 export { archiveKey, reportArchived } from "./archive/report.ts";
 export { applyPlan } from "./change/apply.ts";
-export { approveFrom, approvePlan, fetchPlan, standingOf, type Approved, type Standing } from "./change/approve.ts";
+export {
+  approveFrom,
+  refuseWithdrawn,
+  approvePlan,
+  fetchPlan,
+  standingOf,
+  type Approved,
+  type Standing,
+} from "./change/approve.ts";
 export { openAsker, type ReadyAnswer } from "./change/ask-ready.ts";
 export { expiryText } from "./change/expiry.ts";
 export { idOf } from "./change/mailboxes.ts";

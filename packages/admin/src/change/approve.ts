@@ -44,6 +44,8 @@ export interface Approved {
   /** The approvers that have signed a waiting plan, and how many must. */
   readonly signed?: readonly string[];
   readonly needed?: number;
+  /** The joining replicas whose keys must sign too. */
+  readonly newcomers?: readonly number[];
   /** The IDs of the other plans that wait. Only one plan can begin an epoch. */
   readonly rivals: readonly string[];
   /** Present if too few members hold these blocks. The old homes may have the only copies. */
@@ -149,13 +151,17 @@ function resultOf(plan: Plan, outcome: Approved["outcome"]): Approved {
   return { outcome, id: idOf(plan), epoch: (plan.at(-1) ?? plan[0]).next.epoch, complete: true, rivals: [] };
 }
 
+/** @throws AdminError CHANGE_WITHDRAWN if the key is among those that have withdrawn. */
+export function refuseWithdrawn(withdrawn: Standing["withdrawn"], { publicKey }: Asking["key"]): void {
+  if (!withdrawn.includes(toHex(publicKey))) return;
+  const message = "this key has withdrawn its signature from the plan, and that is final; write a new plan";
+  throw new AdminError("CHANGE_WITHDRAWN", "refused", message, RUNBOOK);
+}
+
 /** Signs a plan that is open, and posts or applies it. */
 async function signOpen({ plan, withdrawn, mailboxes: asked }: Standing, job: Approving): Promise<Approved> {
   const { epochs, key, connect } = job;
-  if (withdrawn.includes(toHex(key.publicKey))) {
-    const message = "this key has withdrawn its signature from the plan, and that is final; write a new plan";
-    throw new AdminError("CHANGE_WITHDRAWN", "refused", message, RUNBOOK);
-  }
+  refuseWithdrawn(withdrawn, key);
   const open = reviewPlan(epochs, plan);
   await requireOwnRules(open, job);
   if (job.isReviewed !== true && open.some(isUpgrade)) job.report("note", (await previewSteps(open, job)).join("\n"));
@@ -169,6 +175,10 @@ async function signOpen({ plan, withdrawn, mailboxes: asked }: Standing, job: Ap
       if (!(error instanceof AdminError) || error.code !== "CHANGE_WITHDRAWN") throw error;
     }
   }
+  if (asked.failures.filter(({ code }) => code === "NOT_ALLOWED").length > epochs.current.cluster.f) {
+    const problem = "nothing was signed, because the replicas take a new plan only from one of the current approvers";
+    throw new AdminError("KEY_INVALID", "refused", `${problem}; let one of them approve it first`, RUNBOOK);
+  }
   // A signature that has reached one mailbox counts, so none is sent if the post would fail anyway.
   requireQuorumOf(asked, epochs, "Nothing was signed");
   const mailboxes = await postToAll(job, signed);
@@ -177,8 +187,8 @@ async function signOpen({ plan, withdrawn, mailboxes: asked }: Standing, job: Ap
   // Of two approvers who post at once, at least one sees both signatures.
   if (connect !== undefined && isComplete(posted.plan)) return apply(posted.plan, job, connect);
   if (isEnding(mailboxes, epochs)) throw new AdminError("CHANGE_PENDING", "refused", "a reconfiguration is decided");
-  const { complete, have, needed } = approvalsOfSteps(openSteps(posted.plan, epochs));
-  return { ...resultOf(plan, "waiting"), complete, signed: have, needed, rivals: posted.rivals };
+  const { complete, have, needed, newcomers } = approvalsOfSteps(openSteps(posted.plan, epochs));
+  return { ...resultOf(plan, "waiting"), complete, signed: have, needed, newcomers, rivals: posted.rivals };
 }
 
 /** Approves a plan from its `first` standing on. If another approver gets in between, it looks again. */

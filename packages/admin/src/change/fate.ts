@@ -23,8 +23,9 @@ export function endOf(
   const [before, after] = [epochs.of(epoch - 1)?.cluster, epochs.of(epoch)?.cluster];
   const winner = winnerOf(epoch);
   const changes = before && after ? changeLines(before, after).map((line) => `\n  ${line}`) : [];
+  const rest = fate.step === 0 ? "this plan is" : `its steps up to epoch ${epoch - 1} stand, and the others are`;
   const rival = winner === undefined ? "another change" : `plan ${winner}`;
-  const message = `${name} has lost: ${rival} has begun epoch ${epoch}, so this plan is void; create a new one`;
+  const message = `${name} has lost: ${rival} has begun epoch ${epoch}, so ${rest} void; create a new one`;
   return {
     message: changes.length === 0 ? message : `${message}. Epoch ${epoch} has these changes:${changes.join("")}`,
     data: { fate: "lost", ...(winner !== undefined && { winner }) },

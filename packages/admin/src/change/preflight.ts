@@ -44,7 +44,7 @@ export const dryRunOutcome: z.ZodType<Rehearsal | null> = z.union([
 
 function refuse(found: readonly string[]): void {
   if (found.length === 0) return;
-  const advice = "Nothing was changed. Fix these problems and apply the same plan again";
+  const advice = "This step has changed nothing. Fix these problems and apply the same plan again";
   throw new AdminError(
     "NOT_READY",
     "preflight",

@@ -8,6 +8,7 @@ import {
   idOf,
   openSteps,
   previewSteps,
+  refuseWithdrawn,
   reviewPlan,
   standingOf,
   taskOf,
@@ -55,11 +56,12 @@ function signerOptions(configurations: readonly ClusterConfig[]): readonly strin
 }
 
 function outcomeText(approved: Approved, { name }: Product, signers: readonly string[]): string {
-  const { outcome, id, epoch, complete, rivals, signed = [], needed } = approved;
+  const { outcome, id, epoch, complete, rivals, signed = [], needed = 0, newcomers = [] } = approved;
   if (outcome === "applied") return `plan ${id} is applied, and epoch ${epoch} has begun`;
   if (outcome === "already-applied")
     return `plan ${id}, or one with the same changes, has already been applied, and has begun epoch ${epoch}`;
-  const count = `${signed.length} of ${needed} approvers have signed`;
+  const joining = newcomers.length === 0 ? "" : `, and the new key of replica ${newcomers.join(", ")} has not`;
+  const count = `${Math.min(signed.length, needed)} of ${needed} approvers have signed${joining}`;
   const state = complete
     ? "has all its signatures, but you have no client key that may order it. An approver who has one adds it as --client-key FILE to"
     : `is waiting with your signature: ${count}. Those who must still sign run`;
@@ -83,6 +85,7 @@ export async function approve(
   const { plan, rivals } = standing;
   const isOpen = fateOf(epochs, plan).state === "open";
   if (isOpen) {
+    refuseWithdrawn(standing.withdrawn, key);
     const open = reviewPlan(epochs, plan);
     const { text: steps, warnings } = await reviewText(context, epochs, open, flags, product);
     const checks = await previewSteps(open, asking);
