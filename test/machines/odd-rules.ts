@@ -25,12 +25,13 @@ const RECEIVERS = {
     parts: (...parts) => new Date(...parts),
     decoded: (a) => new TextDecoder().decode(Buffer.from(String(a), "latin1")),
     hashed: (a, encoding) => crypto.createHash("sha256").update(String(a), encoding).digest(),
+    url: (a, b) => new URL(String(b), "http://" + a).href,
     query: (a) => [...new URLSearchParams(String(a))],
     stack: (a) => new RangeError(String(a)).stack,
   }),
 };
-/** These take as long as a number says, or are reached only through a computed name, which no honest code does. */
-const SKIPPED = /^(alloc.*|repeat|pad.*|(read|write)U?[Ii]nt[BL]E|constructor|toLocale.*|localeCompare|__.*)$/;
+/** These take as long as a number says. */
+const SKIPPED = /^(alloc.*|repeat|pad.*|(read|write)U?[Ii]nt[BL]E|constructor|__.*)$/;
 
 /** A later Node may add a method, so the names come from the test. */
 function call([receiver, name, first, ...args]) {

@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
 import { NarsesError, type Application } from "@narses/core";
 import { FROM_NARSES, FROM_NARSES_0_7, FROM_NODE, NARSES_0_7, NARSES_0_8, SEALED_MARK } from "./provided.ts";
+import { hideLocalesFrom } from "./sealed/locales.ts";
 import { sealed, type Exports, type Provide } from "./sealed/seal.ts";
 
 const requireOfNode = createRequire(import.meta.url);
@@ -34,6 +35,8 @@ function compile(text: string, path: string): Compiled {
  * The function throws NarsesError APP_VERSION if the text does not run, or exports no state machine.
  */
 export function evaluatorOf(text: string | Buffer, path: string): () => Application {
+  // This changes the real built-ins, so it must not count among the changes that a file makes while it loads.
+  if (text.slice(0, SEALED_MARK.length).toString() === SEALED_MARK) hideLocalesFrom(pathToFileURL(path).href);
   let compiled: Compiled | undefined;
   return () => {
     const module: Exports = { exports: {} };

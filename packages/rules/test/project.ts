@@ -26,7 +26,7 @@ export function project(files: Readonly<Record<string, string>>, name = "."): Pr
   const build = (options = {}) => buildRules(path("app.ts"), path("rules"), options);
   const load = () => build().then(() => loadRules(path("rules")));
   async function loadOld() {
-    const { text, map } = await bundleRules(realpathSync(path("app.ts")), false);
+    const { text, map } = await bundleRules(realpathSync(path("app.ts")));
     const file = `${asOfRelease07(withFixedMath(text))}//# sourceMappingURL=v1.cjs.map\n`;
     writeFiles(directory, { "rules/v1.cjs": file, "rules/v1.cjs.map": JSON.stringify(map) });
     return loadRules(path("rules"));

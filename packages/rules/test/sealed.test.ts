@@ -39,7 +39,11 @@ const FORBIDDEN: Readonly<Record<string, string>> = {
   "util.inspect({})": "util.inspect is not",
   "new Intl.NumberFormat()": "Intl.NumberFormat is not",
   "setTimeout(() => 0)": "synchronous",
-  'new URL("https://a.example")': "regular expression",
+  '"a".localeCompare?.("b")': "Compare with `<`",
+  '[1234.5][["to", "Locale", "String"].join("")]()': "number.toLocaleString is not",
+  "new Date(0).toLocaleDateString()": "date.toLocaleDateString is not",
+  'Function("n", "return n.toLocaleString()")(1)': "number.toLocaleString is not",
+  'new Function("return Date.now()")()': "Date.now is not",
   'new TextDecoder("latin1")': "Use UTF-8",
   'Buffer.from("\\u04301", "hex")': "not ASCII",
   'Imported.alloc(4).write("\\u0430WJj", "base64")': "not ASCII",
@@ -57,6 +61,16 @@ test("each forbidden call fails without the guard, and the guard names its line"
 });
 
 const ANSWERS: Readonly<Record<string, unknown>> = {
+  '[new URL("HTTP://bücher.example/a/../x?b=1").href, URL.canParse("http://[::1]")]': [
+    "http://xn--bcher-kva.example/x?b=1",
+    true,
+  ],
+  '[Buffer.from("011g", "hex").length, Buffer.of(0xe2, 0x82).toString(), Buffer.alloc(8).readBigUint64BE() === 0n]': [
+    1,
+    "\ufffd",
+    true,
+  ],
+  '[Date.name, Function("a", "b", "return a + b")(1, 2), (() => 0) instanceof Function]': ["Date", 3, true],
   'new Date(new Date("2026-10-25T01:30:45.123Z").setSeconds(0, 0)).toISOString()': "2026-10-25T01:30:00.000Z",
   '["2026-13-01", "2026-02-30", "1 May 2020", "2026-01-01 10:00"].map((text) => String(Date.parse(text)))':
     Array(4).fill("NaN"),
@@ -90,21 +104,14 @@ test("each allowed call gives its answer, also under the guard", async () => {
       .toEqual([answer, answer]);
 });
 
-test("the methods of the locale fail with advice, the environment is empty, and a date has no encoding", async () => {
-  const expressions = [
-    '"a".localeCompare("b")',
-    'op["toLocaleString"]()',
-    "process.env.PATH",
-    "new Date(0)",
-    "Buffer.of(1, 2)",
-  ];
-  const { app, run } = await rulesOf(expressions);
-  expect(() => run(expressions[0]!)).toThrow("useLessThanInstead");
-  expect(() => run(expressions[1]!)).toThrow("formatInTheClientInstead");
-  expect(run(expressions[2]!)).toBeUndefined();
-  expect(() => guardDeterminism(app).apply(2, context)).toThrow("process.env");
-  expect(() => encodePayload(run(expressions[3]!))).toThrow("payload");
-  expect(encodePayload(run(expressions[4]!))).toEqual(encodePayload(Uint8Array.of(1, 2)));
+test("the environment is empty, a date has no encoding, and other code keeps its locale", async () => {
+  const { app, run } = await rulesOf(["process.env.PATH", "new Date(0)", "Buffer.of(1, 2)"]);
+  expect(run("process.env.PATH")).toBeUndefined();
+  expect(() => guardDeterminism(app).apply(0, context)).toThrow("process.env");
+  expect(() => encodePayload(run("new Date(0)"))).toThrow("payload");
+  expect(encodePayload(run("Buffer.of(1, 2)"))).toEqual(encodePayload(Uint8Array.of(1, 2)));
+  const calling = await project({ "app.ts": returning("op()") }).load();
+  expect(calling.apply(() => (1_234).toLocaleString("en-US"), context)).toBe("1,234");
 });
 
 test("an error that leaves the rules keeps its trace for the log", async () => {
@@ -147,6 +154,7 @@ test("Luxon, date-fns, decimal.js and zod work under the guard", async () => {
   const body = `[
     DateTime.fromISO(op).plus({ months: 1 }).toFormat("yyyy-MM-dd HH:mm"), format(startOfWeek(addMonths(parseISO(op), 1)), "EEE d MMM yyyy xxx"),
     new Decimal("0.1").plus("0.2").pow("1.5").toFixed(8), z.iso.datetime({ local: true }).pipe(z.coerce.date()).parse(op).getHours(),
+    z.ipv6().parse("::1"), z.url().parse("https://a.example"),
   ]`;
   const { directory, build, load } = project({ "app.ts": returning(body, imports) });
   linkZod(directory);
@@ -162,5 +170,7 @@ test("Luxon, date-fns, decimal.js and zod work under the guard", async () => {
     "Sun 28 Feb 2027 +00:00",
     "0.16431677",
     9,
+    "::1",
+    "https://a.example",
   ]);
 });

@@ -20,6 +20,7 @@ import { withFixedMath, withMathOfNode } from "./arithmetic.ts";
 import { versionIn } from "../load.ts";
 import { SEALED_MARK } from "../provided.ts";
 import { HOST } from "../sealed/forbidden.ts";
+import { framesBelow } from "../sealed/stacks.ts";
 import { refusal } from "../refusal.ts";
 import { bundleRules, type Bundle } from "./bundle.ts";
 import { asOfRelease07, asSealed } from "./needed-release.ts";
@@ -43,11 +44,7 @@ const ATTRIBUTES = "* -text\n";
 
 /** Returns the innermost position of the stack that lies in this script. */
 function callerIn(url: string): { readonly line: number; readonly column: number } {
-  const { prepareStackTrace } = Error;
-  Error.prepareStackTrace = (_error, frames) => frames;
-  const frames = new TypeError("a probe").stack as unknown as readonly NodeJS.CallSite[];
-  Error.prepareStackTrace = prepareStackTrace;
-  const frame = frames.find((each) => each.getScriptNameOrSourceURL() === url);
+  const frame = framesBelow(callerIn).find((each) => each.getScriptNameOrSourceURL() === url);
   return { line: frame?.getLineNumber() ?? 1, column: frame?.getColumnNumber() ?? 1 };
 }
 
@@ -91,7 +88,7 @@ async function olderFileOf(entry: string, folder: string): Promise<BuiltRules | 
   const file = join(folder, name);
   const found = version === 0 ? SEALED_MARK : readFileSync(file, "utf8");
   if (found.startsWith(SEALED_MARK)) return undefined;
-  const bundle = await bundleRules(entry, false);
+  const bundle = await bundleRules(entry);
   const fixed = withFixedMath(bundle.text);
   if (![withMathOfNode(bundle.text), fixed, asOfRelease07(fixed)].some((text) => text + endingOf(name) === found))
     return undefined;

@@ -8,6 +8,6 @@ import { bundleRules } from "./bundle.ts";
 
 /** @throws CommandError APP_INVALID if `narses build` cannot bundle the module. */
 export async function reloaderOf(source: string): Promise<() => Application> {
-  const evaluate = evaluatorOf(withMathOfNode((await bundleRules(realpathSync(source), false)).text), `${source}.cjs`);
+  const evaluate = evaluatorOf(withMathOfNode((await bundleRules(realpathSync(source))).text), `${source}.cjs`);
   return () => withOwnGlobals(evaluate);
 }

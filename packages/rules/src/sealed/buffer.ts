@@ -4,10 +4,9 @@ import { noteForbidden } from "@narses/execution";
 
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 
-const isUrlSafe = (encoding: unknown): boolean =>
-  typeof encoding === "string" && encoding.toLowerCase() === "base64url";
-const isOfDigits = (encoding: unknown): boolean =>
-  typeof encoding === "string" && /^(hex|base64(url)?)$/i.test(encoding);
+const isNamed = (encoding: unknown, names: RegExp): boolean => typeof encoding === "string" && names.test(encoding);
+const isUrlSafe = (encoding: unknown): boolean => isNamed(encoding, /^base64url$/i);
+const isOfDigits = (encoding: unknown): boolean => isNamed(encoding, /^(hex|base64(url)?)$/i);
 
 /** Replaces a method with one that changes its arguments first. */
 function adapt(owner: object, name: string, change: (args: unknown[]) => unknown[]): void {
@@ -26,7 +25,9 @@ function decodable([text, ...rest]: unknown[]): unknown[] {
     noteForbidden(api, why);
     throw new TypeError(`${api} is refused: ${why}`);
   }
-  return [text, ...rest.map((arg) => (isUrlSafe(arg) ? "base64" : arg))];
+  // The library would read "1g" and "-1" as numbers, but Node stops at the first pair that is no hex.
+  const digits = rest.some((arg) => isNamed(arg, /^hex$/i)) ? /^(?:[\da-f]{2})*/i.exec(text)?.[0] : text;
+  return [digits, ...rest.map((arg) => (isUrlSafe(arg) ? "base64" : arg))];
 }
 
 /** Node takes any bytes where the library demands a `Buffer`. */
@@ -41,8 +42,16 @@ for (const name of ["write", "fill"]) adapt(prototype, name, decodable);
 for (const name of ["equals", "copy", "indexOf", "lastIndexOf", "fill"]) adapt(prototype, name, withBuffer);
 adapt(Library, "isEncoding", ([name]) => [isUrlSafe(name) ? "base64" : name]);
 
+for (const name of Object.keys(prototype).filter((key) => key.includes("BigUInt")))
+  Reflect.set(prototype, name.replace("UInt", "Uint"), Reflect.get(prototype, name));
+
+/** The standard fixes how many replacement characters stand for invalid bytes, and the library differs from it. */
+const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 const toText = Reflect.get(prototype, "toString") as Method;
 Reflect.set(prototype, "toString", function toString(this: unknown, ...args: unknown[]): unknown {
+  const [encoding = "utf8", start = 0, end] = args as [string?, number?, number?];
+  if (isNamed(encoding, /^utf-?8$/i))
+    return utf8.decode((this as Uint8Array).subarray(Math.max(0, start), end === undefined ? end : Math.max(0, end)));
   if (!isUrlSafe(args[0])) return toText.apply(this, args);
   const text = toText.call(this, "base64", ...args.slice(1)) as string;
   return text.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");

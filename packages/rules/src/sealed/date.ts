@@ -1,5 +1,5 @@
 /** A `Date` without a clock, whose local time is UTC, and which parses only the forms that the language defines. */
-import { CLOCK, forbid } from "./forbidden.ts";
+import { CLOCK, forbid, forbidden, LOCALE } from "./forbidden.ts";
 
 const RealDate = Date;
 const real = RealDate.prototype;
@@ -60,6 +60,9 @@ function dateText(date: Date): string {
 const timeText = (date: Date): string => `${real.toUTCString.call(date).split(" ")[4]} GMT+0000`;
 
 const LOCAL: ThisType<Date> & object = {
+  getYear(): number {
+    return real.getUTCFullYear.call(this) - 1_900;
+  },
   getTimezoneOffset(): number {
     return isValid(this) ? 0 : NaN;
   },
@@ -81,6 +84,7 @@ const ZONELESS = ["getTime", "setTime", "toGMTString", "toISOString", "toJSON", 
 function methodOf(name: string): unknown {
   const [, verb, field] = FIELD.exec(name) ?? [];
   if (field !== undefined) return Reflect.get(real, `${verb}UTC${field}`);
+  if (name.startsWith("toLocale")) return forbidden(`date.${name}`, LOCALE);
   if (Object.hasOwn(LOCAL, name)) return Reflect.get(LOCAL, name);
   return ZONELESS.includes(name) ? Reflect.get(real, name) : undefined;
 }
@@ -103,6 +107,8 @@ export function createDate(): DateConstructor {
     parse: (text: string) => parse(`${text}`),
     UTC: RealDate.UTC,
   };
+  // A bundler may rename the function.
+  Object.defineProperties(own, { name: { value: "Date" }, length: { value: 7 } });
   return Object.assign(own, statics) as unknown as DateConstructor;
 }
 

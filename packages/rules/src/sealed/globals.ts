@@ -1,6 +1,7 @@
 /** Decides what each global name means in a sealed file. A name that is not listed here is undefined. */
 import process from "node:process";
 import { noteForbidden, printing } from "@narses/execution";
+import { URL, URLSearchParams } from "whatwg-url";
 import { SealedBuffer } from "./buffer.ts";
 import { cloningWith, createDate } from "./date.ts";
 import { CLOCK, forbid, forbidden, forbiddenMembers, HOST, LATER, LOCALE, RANDOM } from "./forbidden.ts";
@@ -10,10 +11,10 @@ import { Utf8Decoder } from "./modules.ts";
 const SHARED: ReadonlySet<string> = new Set(
   `AggregateError Array ArrayBuffer AsyncDisposableStack atob Atomics BigInt BigInt64Array BigUint64Array Boolean btoa
   DataView decodeURI decodeURIComponent DisposableStack DOMException encodeURI encodeURIComponent Error escape eval
-  EvalError Float16Array Float32Array Float64Array Function Infinity Int16Array Int32Array Int8Array isFinite isNaN
+  EvalError Float16Array Float32Array Float64Array Infinity Int16Array Int32Array Int8Array isFinite isNaN
   Iterator Map NaN Number Object parseFloat parseInt Promise Proxy RangeError ReferenceError Reflect RegExp Set
   SharedArrayBuffer String SuppressedError Symbol SyntaxError TextEncoder TypeError Uint16Array Uint32Array Uint8Array
-  Uint8ClampedArray undefined unescape URIError URLSearchParams WeakMap WeakSet WebAssembly`.split(/\s+/),
+  Uint8ClampedArray undefined unescape URIError WeakMap WeakSet WebAssembly`.split(/\s+/),
 );
 
 const each = (names: string, valueOf: (name: string) => unknown): Record<string, unknown> =>
@@ -56,7 +57,6 @@ function parseJson(text: string, reviver?: Parameters<typeof JSON.parse>[1]): un
 export function createGlobals(): Record<string, unknown> {
   const Date = createDate();
   let draws = 0;
-  const urls = "versions of Node parse some addresses differently. In a schema, use a regular expression";
   return {
     ...each("fetch queueMicrotask setImmediate setInterval setTimeout", (name) =>
       forbidden(`globalThis.${name}`, LATER),
@@ -78,7 +78,8 @@ export function createGlobals(): Record<string, unknown> {
     structuredClone: cloningWith(Date),
     Temporal: forbiddenMembers("Temporal", "it reads the clock and the zones of the machine. Use `Date` or a package"),
     TextDecoder: Utf8Decoder,
-    URL: forbidden("globalThis.URL", urls),
+    URL,
+    URLSearchParams,
   };
 }
 

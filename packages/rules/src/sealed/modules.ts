@@ -6,7 +6,7 @@ import util from "node:util";
 import { SealedBuffer } from "./buffer.ts";
 import { forbid, forbidden, forbiddenMembers, RANDOM, VERSION } from "./forbidden.ts";
 
-const HASHES = /^(md5|ripemd160|sha-?(1|224|256|384|512)|sha3-(224|256|384|512))$/i;
+const HASHES = /^(md5|ripemd160|sha-?(1|224|256|384|512|512-224|512-256)|sha3-(224|256|384|512))$/i;
 
 function known(algorithm: string): string {
   // The list of algorithms depends on how Node was built.
@@ -28,6 +28,10 @@ class Hash {
   update(data: Data, encoding?: BufferEncoding): this {
     this.#hash.update(bytesOf(data, encoding));
     return this;
+  }
+
+  copy(): Hash {
+    return new Hash((this.#hash as crypto.Hash).copy());
   }
 
   digest(encoding?: BufferEncoding | "buffer"): Buffer | string {

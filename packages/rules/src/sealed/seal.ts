@@ -11,6 +11,17 @@ export interface Exports {
 export type Provide = (name: string) => unknown;
 type Variables = Record<string, unknown>;
 
+/** Returns a `Function` whose compiled code finds the same variables, as a template of lodash needs. */
+function functionWithin(names: readonly string[], variables: Variables): FunctionConstructor {
+  const compile = (_real: FunctionConstructor, parts: string[]): object => {
+    const open = new Function(...names, `return ${new Function(...parts).toString()}`) as (
+      ...values: unknown[]
+    ) => object;
+    return open(...names.map((name) => variables[name]));
+  };
+  return new Proxy(Function, { construct: compile, apply: (real, _this, parts: string[]) => compile(real, parts) });
+}
+
 /** `compile` turns the source of a function into that function. The text stays on the first line of that source. */
 export function sealed(
   text: string,
@@ -24,7 +35,11 @@ export function sealed(
   return (module, provide) => {
     const [variables, run] = open();
     const global = globalObjectOf(variables);
-    Object.assign(variables, createGlobals(), { global, globalThis: global });
+    Object.assign(variables, createGlobals(), {
+      global,
+      globalThis: global,
+      Function: functionWithin(names, variables),
+    });
     const loaded = new Map<string, object>();
     const require: Provide = (path) => {
       const name = path.replace(/^node:/, "");

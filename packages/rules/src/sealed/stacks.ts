@@ -4,8 +4,22 @@
  */
 import type { Application, StandardSchema } from "@narses/core";
 
+const FRAMES_MAX = 32;
 const firstLine = (error: Error): string => Error.prototype.toString.call(error);
 let usual: unknown;
+
+export const isInRules = (): boolean => Error.prepareStackTrace === firstLine;
+
+/** Returns the frames of the callers of `top`, innermost first. */
+export function framesBelow(top: (...args: never[]) => unknown): readonly NodeJS.CallSite[] {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const probe = { stack: [] };
+  Object.assign(Error, { stackTraceLimit: FRAMES_MAX, prepareStackTrace: (_: Error, frames: unknown) => frames });
+  Error.captureStackTrace(probe, top);
+  const { stack } = probe;
+  Object.assign(Error, { stackTraceLimit, prepareStackTrace });
+  return stack;
+}
 
 export function withoutStacks<T>(run: () => T): T {
   // A time limit may have ended the last call before it could restore the format.
