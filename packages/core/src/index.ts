@@ -204,7 +204,9 @@ export {
   type IndexedTable,
   type Row,
   type Table,
+  type TableOptions,
 } from "./application/table.ts";
+export { TableWatcher } from "./application/table-watch.ts";
 export {
   declareTypes,
   defineApplication,

@@ -79,6 +79,7 @@ export {
   type StateMachine,
   type StateReceipt,
   type Table,
+  type TableOptions,
   type VerifyingKey,
   type View,
 } from "@narses/core";

@@ -13,6 +13,8 @@ import { loadRules } from "../src/load.ts";
 interface Project {
   readonly directory: string;
   readonly path: (file: string) => string;
+  /** Replaces app.ts. */
+  readonly write: (source: string) => void;
   readonly build: (options?: object) => Promise<BuiltRules>;
   readonly load: () => Promise<Application>;
   /** Writes version 1 as release 0.7 did, and loads it. */
@@ -23,6 +25,7 @@ export function project(files: Readonly<Record<string, string>>, name = "."): Pr
   const directory = join(temporaryDirectory(), name);
   writeFiles(directory, { "package.json": '{"name": "shop", "type": "module"}', ...files });
   const path = (file: string) => join(directory, file);
+  const write = (source: string) => writeFiles(directory, { "app.ts": source });
   const build = (options = {}) => buildRules(path("app.ts"), path("rules"), options);
   const load = () => build().then(() => loadRules(path("rules")));
   async function loadOld() {
@@ -31,7 +34,7 @@ export function project(files: Readonly<Record<string, string>>, name = "."): Pr
     writeFiles(directory, { "rules/v1.cjs": file, "rules/v1.cjs.map": JSON.stringify(map) });
     return loadRules(path("rules"));
   }
-  return { directory, path, build, load, loadOld };
+  return { directory, path, write, build, load, loadOld };
 }
 
 export const context = { version: 1, seq: 1, publicKey: new Uint8Array(32) } as OperationContext;

@@ -13,6 +13,7 @@ import { allEntries } from "./key-range.ts";
 import { pinnedPage } from "./pinned-page.ts";
 import { storable } from "./storable.ts";
 import { TableIndexes, type Index, type Search } from "./table-indexes.ts";
+import { noteTable, type TableKeys } from "./table-watch.ts";
 
 /** One row of a table. */
 export interface Row<Value> {
@@ -87,19 +88,31 @@ export interface IndexedTable<Value, Keys = unknown> extends Table<Value> {
   buildIndexes(store: OrderedStore, limit?: number): boolean;
 }
 
+/** The options of `defineTable`. */
+export interface TableOptions {
+  /**
+   * Accepts that the prefix of another table begins with this one, so that `page` and `all` return its rows too. Use it
+   * only for data that a cluster has stored already.
+   */
+  readonly includesOtherTables?: boolean;
+}
+
 /** The rows that one call of `buildIndexes` handles, unless it gets a limit. */
 const BUILD_ROWS_DEFAULT = 200;
 
 /**
  * Defines a table, which stores the row `id` under the key `prefix + id`. No prefix may begin with that of another table.
+ * `narses build` and the test bench check that.
  *
  * @example
  * const accounts = defineTable<{ balance: number }>("account/");
  * accounts.put(store, "alice", { balance: 5 });
  * const balance = accounts.get(store, "alice")?.balance ?? 0;
  */
-export function defineTable<Value>(prefix: string): IndexedTable<Value> {
-  return tableWith(prefix, [], true);
+export function defineTable<Value>(prefix: string, options?: TableOptions): IndexedTable<Value> {
+  const keys = { prefix, includesOtherTables: options?.includesOtherTables === true };
+  noteTable("defined", keys);
+  return tableWith(keys, [], true);
 }
 
 /**
@@ -107,7 +120,7 @@ export function defineTable<Value>(prefix: string): IndexedTable<Value> {
  * that 0.6 can load gets such tables, because its handlers may pass on whatever options a client sends.
  */
 export function defineTableWithoutPinning<Value>(prefix: string): IndexedTable<Value> {
-  return tableWith(prefix, [], false);
+  return tableWith({ prefix, includesOtherTables: false }, [], false);
 }
 
 function entriesOf(
@@ -121,29 +134,37 @@ function entriesOf(
   return pinnedPage(store, range, { key: prefix + throughId, option: "throughId", positionOf });
 }
 
-function tableWith<Value, Keys>(prefix: string, list: readonly Index[], pinsPages: boolean): IndexedTable<Value, Keys> {
+function tableWith<Value, Keys>(
+  keys: TableKeys,
+  list: readonly Index[],
+  pinsPages: boolean,
+): IndexedTable<Value, Keys> {
+  const { prefix } = keys;
+  function noted<Store>(store: Store): Store {
+    noteTable("used", keys);
+    return store;
+  }
   const indexes = new TableIndexes(prefix, list, pinsPages);
   const rowOf = ({ key, value }: { readonly key: string; readonly value: unknown }): Row<Value> => ({
     id: key.slice(prefix.length),
     value: value as Value,
   });
   return {
-    get: (store, id) => store.get(prefix + id) as Value | undefined,
-    put: (store, id, value) => store.put(prefix + id, storable(value, "value")),
-    delete: (store, id) => store.delete(prefix + id),
+    get: (store, id) => noted(store).get(prefix + id) as Value | undefined,
+    put: (store, id, value) => noted(store).put(prefix + id, storable(value, "value")),
+    delete: (store, id) => noted(store).delete(prefix + id),
     page: (store, { after, ...page }) => {
       const range = { ...page, prefix, ...(after !== undefined && { after: prefix + after }) };
-      return (pinsPages ? entriesOf(store, range) : store.range(range)).map(rowOf);
+      return (pinsPages ? entriesOf(noted(store), range) : noted(store).range(range)).map(rowOf);
     },
-    all: (store) => Array.from(allEntries(store, { prefix }), rowOf),
-    withIndex: (name, keyOf, { unique = false } = {}) =>
-      tableWith(prefix, [...list, { name, keyOf, unique }], pinsPages),
-    find: (store, index, search) => indexes.find(store, index, search) as (Row<Value> & { cursor: string })[],
-    buildIndexes: (store, limit = BUILD_ROWS_DEFAULT) => indexes.build(store, limit),
+    all: (store) => Array.from(allEntries(noted(store), { prefix }), rowOf),
+    withIndex: (name, keyOf, { unique = false } = {}) => tableWith(keys, [...list, { name, keyOf, unique }], pinsPages),
+    find: (store, index, search) => indexes.find(noted(store), index, search) as (Row<Value> & { cursor: string })[],
+    buildIndexes: (store, limit = BUILD_ROWS_DEFAULT) => indexes.build(noted(store), limit),
     // Calls of the store count as work, so a table without indexes must make no further ones.
     ...(list.length > 0 && {
-      put: (store, id, value) => indexes.write(store as OrderedStore, id, storable(value, "value")),
-      delete: (store, id) => indexes.write(store as OrderedStore, id, undefined),
+      put: (store, id, value) => indexes.write(noted(store) as OrderedStore, id, storable(value, "value")),
+      delete: (store, id) => indexes.write(noted(store) as OrderedStore, id, undefined),
     }),
   };
 }

@@ -12,7 +12,7 @@ import {
 import { SourceMap, type SourceMapPayload, type SourceMapping } from "node:module";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
-import { CommandError, EXIT, rulesFileName, toHex, versionOf, type Application } from "@narses/core";
+import { CommandError, EXIT, rulesFileName, TableWatcher, toHex, versionOf, type Application } from "@narses/core";
 import { sha256 } from "@narses/crypto";
 import { isolated, listening } from "@narses/execution";
 import { evaluatorOf } from "../evaluate.ts";
@@ -70,7 +70,9 @@ function tryLoading(entry: string, text: string, bundle: Bundle): { app: Applica
     });
   }
   const evaluate = evaluatorOf(text, entry);
-  const app = listening({ note, print: (write) => write() }, () => isolated(evaluate).value);
+  const tables = new TableWatcher("defined");
+  const app = listening({ note, print: (write) => write() }, () => tables.watch(() => isolated(evaluate).value));
+  if (tables.overlap !== undefined) throw refusal(`in ${entry}, ${tables.overlap}`);
   const own = [...found].flatMap(([finding, { isOwn }]) => (isOwn ? [finding] : []));
   if (own.length > 0) throw refusal([`${entry} would not give the same rules on every machine:`, ...own].join("\n  "));
   // Most libraries look at the environment while they load, and have their own code for one that is empty.
