@@ -4,9 +4,12 @@ import {
   DEFAULT_PARAMETERS,
   faultsTolerated,
   isSwitchedOn,
+  oldestVersionOf,
   quorums,
+  rulesAt,
   SWITCHES,
   todaysSwitches,
+  type Application,
   type EngineName,
   type Parameters,
   type Quorums,
@@ -57,6 +60,8 @@ export interface SimOptions {
   readonly changes?: number;
   /** Upgrades your application from its `oldestVersion` to its `version`, with a reconfiguration during the faults. */
   readonly upgrade?: boolean;
+  /** With "application", `mayRead` of your application decides which clients may use the cluster. */
+  readonly reads?: "application";
   /** The number of mirrors that follow whole replicas of the built-in counter. The replicas then prune old blocks. */
   readonly mirrors?: number;
   /** The virtual time during which faults are injected. After it, all faults heal. */
@@ -72,7 +77,7 @@ export interface SimOptions {
   readonly realCrypto?: boolean;
   /**
    * These replace the drawn parameters, and the switches that a new cluster gets. With `compactViewChange: false`, the
-   * run has the classic view change of the paper.
+   * run has the classic view change of the paper. `admitsByParty` is on for an application that begins with `partyOf`.
    */
   readonly parameters?: Partial<Parameters>;
   /** The number of final trace lines to keep in the result. The default is 0. */
@@ -98,6 +103,8 @@ export interface RunPlan {
   /** The number of reconfigurations to attempt. It is absent if there are none. */
   readonly changes?: number;
   readonly upgrade?: true;
+  /** Present if the application decides in every epoch which keys may read, with `partyOf` or with `mayRead`. */
+  readonly reads?: "application";
   /** The number of mirrors. It is absent if there are none. */
   readonly mirrors?: number;
   /** The features that the command line drew for each epoch. It is absent from the plans of `planRun`. */
@@ -199,6 +206,7 @@ export function planRun(options: SimOptions): RunPlan {
     wipes,
     ...(changes > 0 && { changes }),
     ...(options.upgrade === true && { upgrade: true }),
+    ...(options.reads !== undefined && { reads: options.reads }),
     ...((options.mirrors ?? 0) > 0 && { mirrors: options.mirrors ?? 0 }),
     chaosMs: options.chaosMs ?? random.int(1_000, 3_000),
     clients: options.clients ?? random.int(1, 3),
@@ -272,11 +280,27 @@ function withLeases(random: Random, { leaseTicks, ...parameters }: Parameters): 
   return ticks === 0 ? parameters : { ...parameters, leaseTicks: ticks };
 }
 
-/**
- * Adjusts the options for a user's application. If the user asks for Byzantine faults and the drawn cluster is too
- * small to have any, the cluster gets four replicas.
- */
-export function withByzantineReplicas(options: SimOptions): SimOptions {
+/** Adjusts the options for a user's application. */
+export const optionsFor = (app: Application, options: SimOptions): SimOptions =>
+  withByzantineReplicas(withAdmission(app, options));
+
+/** Like a new cluster beyond loopback, a run admits by party if the application's first rules have `partyOf`. */
+function withAdmission(app: Application, options: SimOptions): SimOptions {
+  const rules = rulesAt(app, oldestVersionOf(app));
+  const { admitsByParty = rules.partyOf !== undefined } = options.parameters ?? {};
+  const judge = admitsByParty ? "partyOf" : "mayRead";
+  if (!admitsByParty && options.reads === undefined) return options;
+  if (rules[judge] === undefined)
+    throw new RangeError(`these options let ${judge} decide who reads, so add that function to the application`);
+  return {
+    ...options,
+    reads: "application",
+    parameters: { ...options.parameters, ...(admitsByParty && { admitsByParty }) },
+  };
+}
+
+/** If the user asks for Byzantine faults and the drawn cluster is too small to have any, it gets four replicas. */
+function withByzantineReplicas(options: SimOptions): SimOptions {
   const { n, byzantine, faults } = options;
   return n === undefined && byzantine === undefined && faults === "byzantine" && planRun(options).quorums.f === 0
     ? { ...options, n: 4 }
@@ -310,6 +334,7 @@ export function drawNextParameters(
     largeBundleBytes,
     sessionWindow: Math.max(sessionWindow, drawn.sessionWindow),
     ...lastingSwitches(current),
+    ...(parameters.admitsByParty === true && { admitsByParty: true }),
     // A run that began with roots at checkpoints sometimes switches them off, and may switch them on again.
     ...(parameters.checkpointRoots === true && random.split("roots").chance(0.6) && { checkpointRoots: true }),
   };
@@ -456,6 +481,7 @@ export function describePlan(plan: RunPlan): readonly string[] {
     ...(p.linear === true ? ["linear mode: the primary collects the votes and relays certificates"] : []),
     ...(p.checkpointRoots === true ? ["the state is hashed only at checkpoints"] : []),
     ...(p.fastReads ? ["fast reads: clients wait for a quorum of answers, and replicas forward decisions"] : []),
+    ...(plan.reads === undefined ? [] : [`${p.admitsByParty === true ? "partyOf" : "mayRead"} admits the clients`]),
     ...(plan.features === undefined ? [] : describeFeatures(plan.features)),
     ...(plan.oracles === undefined ? [] : [`only these oracles check the run: ${plan.oracles.join(", ")}`]),
     `the cluster must converge within ${livenessBudgetMs(plan)} ms after the faults end`,

@@ -226,7 +226,9 @@ const changesOf = ({ plan }: World, views: number): number =>
 function unserved(world: World): readonly string[] {
   const pending = [...world.pending];
   for (const client of world.clients) {
-    if (isServed(client.options.habit) && client.waitingCount > 0)
+    // The built-in counter admits every client, but a user's application may not.
+    const isStranger = world.plan.reads !== undefined && client.isDenied;
+    if (isServed(client.options.habit) && !isStranger && client.waitingCount > 0)
       pending.push(`client ${client.options.index} waits for ${client.waitingFor.join(", ")}`);
   }
   if (world.book.isEnding) pending.push(`epoch ${world.book.current.number} has not ended yet`);

@@ -11,7 +11,7 @@ import type { Counts } from "./coverage/coverage.ts";
 import type { DiskHealth } from "./disks/disk-health.ts";
 import { EngineWorld } from "./engine/engine-world.ts";
 import { nothingSucceeded } from "./history/results.ts";
-import { planRun, withByzantineReplicas, type RunPlan, type SimOptions } from "./options.ts";
+import { optionsFor, planRun, type RunPlan, type SimOptions } from "./options.ts";
 import { ReplicaWorld } from "./replica/replica-world.ts";
 import { type FailureKind, Violation } from "./base/violation.ts";
 import type { Counters, World } from "./world.ts";
@@ -127,7 +127,7 @@ async function simulateWith(
 ): Promise<SimResult> {
   const n = options.n ?? options.replicas;
   const asked: SimOptions = { ...options, ...(n !== undefined && { n }) };
-  return runReplicas(planRun(application === undefined ? asked : withByzantineReplicas(asked)), application);
+  return runReplicas(planRun(application === undefined ? asked : optionsFor(application.app, asked)), application);
 }
 
 async function runReplicas(plan: RunPlan, application?: Application): Promise<SimResult> {

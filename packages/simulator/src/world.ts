@@ -128,7 +128,7 @@ export abstract class World {
     const founders = Array.from({ length: plan.quorums.n }, (_, id) => firstKey(id));
     this.book = new EpochBook({
       ...firstEpoch(plan.quorums, plan.parameters, founders),
-      reads: readsIn(plan.features, 0),
+      reads: plan.reads ?? readsIn(plan.features, 0),
     });
     this.features = plan.features && new FeatureWatch(plan.features, this.coverage, this.book);
     const allCorrect = plan.byzantine === 0 && plan.habits.length === 0;

@@ -63,6 +63,8 @@ interface Outstanding {
 export class SimClient {
   readonly options: ClientOptions;
   accepted = 0;
+  /** True if a correct replica has denied this client's key access since its last accepted answer. */
+  isDenied = false;
   protected readonly world: ClientWorld;
   protected readonly random: Random;
   private readonly outstanding = new Map<string, Outstanding>();
@@ -150,6 +152,7 @@ export class SimClient {
     if (senders.size < weak || senders.size + noticed < (fastReads ? strong : weak)) return;
     this.outstanding.delete(answer.bundle);
     this.accepted++;
+    this.isDenied = false;
     this.assumedView = view <= Number.MAX_SAFE_INTEGER ? view : 0;
     this.world.onAccepted(this, entry.bundle, answer);
     this.onCertain(answer, entry.sentTo !== undefined && !entry.sentTo.includes(this.assumedPrimary));
@@ -174,8 +177,9 @@ export class SimClient {
   }
 
   /** Called when a correct replica refuses a bundle or a call. */
-  onRefused(_code: string): void {
-    // The client retransmits the bundle until it is accepted.
+  onRefused(code: string): void {
+    // The client still retransmits the bundle until it is accepted, because the application may admit its key later.
+    if (code === "ACCESS_DENIED") this.isDenied = true;
   }
 
   /** Called when an answer is accepted. `relayed` is true if the client did not send the bundle to the primary. */

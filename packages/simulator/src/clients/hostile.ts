@@ -82,6 +82,7 @@ export class HostileClient extends SimClient {
   }
 
   override onRefused(code: string): void {
+    super.onRefused(code);
     const { habit } = this.hostile;
     if (EXPECTED_REFUSALS[habit]?.includes(code) === true) this.world.sometimes(habitId(habit));
   }

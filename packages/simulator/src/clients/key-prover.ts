@@ -5,6 +5,8 @@ import { clientIdOf, decodePayload, DOMAIN, type Codec } from "@narses/wire";
 
 export interface KeyProverOptions {
   readonly key: SigningKey;
+  /** The key of the client whose replies the connection gets. It may differ only if `key` is that of a replica. */
+  readonly actsAs?: SigningKey;
   readonly clusterId: Digest;
   /** The network key of the replica at the other end, in hex. */
   readonly networkKey: string;
@@ -19,9 +21,9 @@ export const PROOF_CALL_ID = 0x7fff_0000;
 const SESSION_CALL_ID = PROOF_CALL_ID + 1;
 
 /** Returns a listener for the messages of the replica. Any frame may be lost, so every refusal gets a response. */
-export function keyProver({ key, clusterId, networkKey, call }: KeyProverOptions): KeyProver {
+export function keyProver({ key, actsAs = key, clusterId, networkKey, call }: KeyProverOptions): KeyProver {
   // Before the proof, this call fetches the challenge. After it, the call directs the replies to this connection.
-  const askForSession = (): void => call(SESSION_CALL_ID, "session", { client: clientIdOf(hasher, key.publicKey) });
+  const askForSession = (): void => call(SESSION_CALL_ID, "session", { client: clientIdOf(hasher, actsAs.publicKey) });
   return (decoded) => {
     if (!decoded.ok) return;
     const message = decoded.value;

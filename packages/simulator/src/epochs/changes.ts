@@ -131,7 +131,7 @@ export class Changes {
       epoch: epoch(now.epoch + 1),
       f: draft.quorums.f,
       parameters: parametersIn(features, now.epoch + 1, draft.parameters),
-      reads: readsIn(features, now.epoch + 1),
+      reads: world.plan.reads ?? readsIn(features, now.epoch + 1),
       replicas,
       ...(upgrades && { appVersion }),
     };

@@ -13,6 +13,7 @@ import {
   type Batch,
   type BlockHeader,
   type Bundle,
+  type QueryContext,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
@@ -41,6 +42,7 @@ export interface AgreedSlot {
   readonly deferred: readonly ReadonlySet<number>[];
   /** The budget of work in this slot, or Infinity. */
   readonly workMax: number;
+  readonly admitsByParty: boolean;
   readonly batch: Batch | undefined;
   /** The version of the rules that the cluster switches to before this slot. */
   readonly upgradeTo?: number | undefined;
@@ -125,7 +127,7 @@ export function replayApplication(
   mistake ??= brokenInvariant(invariant, state, 0, "genesis");
   let previousTime = 0;
   for (let seq = base + 1; log.has(seq); seq++) {
-    const { batch, header, idle, deferred, workMax, upgradeTo = 0 } = log.get(seq) as AgreedSlot;
+    const { batch, header, idle, deferred, workMax, admitsByParty, upgradeTo = 0 } = log.get(seq) as AgreedSlot;
     const check = (id: string): void => {
       mistake ??= brokenInvariant(invariant, state, header.timestampMs, `${id} in block ${seq}`);
     };
@@ -162,6 +164,8 @@ export function replayApplication(
     }
     for (const [bundleIndex, bundle] of (batch?.bundles ?? []).entries()) {
       const { operations } = bundle;
+      // A bundle that removes its own key still runs to its end.
+      const isDenied = admitsByParty && !hasParty(app, bundle, { ...slot, version: state.version });
       requestIds(bundle).forEach((rid, i) => {
         const id = operationId(bundle, rid);
         const operation = operations[i];
@@ -175,7 +179,9 @@ export function replayApplication(
         const { client, publicKey } = bundle;
         const random = randomNumbers(hasher, seed, bundleIndex, i);
         const context = { ...slot, client, publicKey, rid: requestId(rid), random };
-        const output = deferred[bundleIndex]?.has(rid) === true ? DEFERRED : run(id, operation.payload, context);
+        const isDeferred = deferred[bundleIndex]?.has(rid) === true;
+        const skipped = isDenied ? DENIED : isDeferred ? DEFERRED : undefined;
+        const output = skipped ?? run(id, operation.payload, context);
         replayed.set(id, { position: replayed.size, output });
       });
     }
@@ -185,6 +191,11 @@ export function replayApplication(
 }
 
 const OUT_OF_WORK = "!WORK_EXCEEDED";
+const DENIED = "!ACCESS_DENIED";
+
+/** Replicas do not ask about the key of a reconfiguration. */
+const hasParty = (app: Rules, { operations, publicKey }: Bundle, context: QueryContext): boolean =>
+  operations.every(({ kind }) => kind === "change") || typeof app.partyOf?.(publicKey.slice(), context) === "string";
 
 function applied(apply: () => unknown, store: PlainState, meter: Meter, onMistake: (error: unknown) => void): string {
   try {

@@ -14,6 +14,6 @@ export function nothingSucceeded(results: Counts): string | undefined {
   const advice =
     "WORK_EXCEEDED" in results
       ? "Split the operations that exceed the budget of work, or raise `workMax`"
-      : "If it refuses unknown keys, make `genesis` a function, which receives the public keys of the simulated clients";
+      : "If it refuses unknown keys, or gives them no party, make `genesis` a function, which receives the public keys of the simulated clients";
   return `NOTHING SUCCEEDED, so the application was not tested (results: ${resultsText(results)}). ${advice}`;
 }

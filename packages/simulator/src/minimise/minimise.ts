@@ -4,7 +4,7 @@
  */
 import type { Application } from "../application.ts";
 import { planWithFeatures, type FeatureOptions } from "../features/draw.ts";
-import { withByzantineReplicas } from "../options.ts";
+import { optionsFor } from "../options.ts";
 import { runPlan, type SimResult } from "../simulate.ts";
 import { ddmin } from "./ddmin.ts";
 import { packTapes, replayTapes, type Scenario, SCENARIO_FORMAT } from "./scenario.ts";
@@ -95,7 +95,7 @@ export async function minimise(
   application?: NamedApplication,
 ): Promise<Minimised | Unrepeatable | undefined> {
   const recorded = new Map<string, number[]>();
-  const asked = application === undefined ? options : withByzantineReplicas(options);
+  const asked = application === undefined ? options : optionsFor(application.app, options);
   const plan = planWithFeatures({ ...asked, traceLines: 0 }, depth);
   const failure = await runPlan(
     { ...plan, randomOf: (path) => new RecordingRandom(path, recorded) },

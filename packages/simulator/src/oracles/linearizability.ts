@@ -83,8 +83,15 @@ export function linearizabilityOracle(
     onAccepted,
     onExecuted: (_replica, { header, batch, results }) => {
       if (log.has(header.seq)) return;
-      const workMax = book?.at(header.seq).parameters.workMax || Infinity;
-      log.set(header.seq, { batch, header, workMax, idle: results.map(idleOf), deferred: results.map(deferredOf) });
+      const parameters = book?.at(header.seq).parameters;
+      log.set(header.seq, {
+        batch,
+        header,
+        workMax: parameters?.workMax || Infinity,
+        admitsByParty: parameters?.admitsByParty === true,
+        idle: results.map(idleOf),
+        deferred: results.map(deferredOf),
+      });
     },
     atEnd: () => {
       for (const { base: last, appVersion } of book?.all ?? []) {

@@ -80,6 +80,7 @@ export function clusterSetupOf(plan: RunPlan, application: Application | undefin
     clientKeys: [],
     parameters: plan.parameters,
     genesis,
+    ...(plan.reads !== undefined && { reads: plan.reads }),
     ...(restrictsReading(plan) && readersOf(plan, cryptography)),
     replicas: Array.from({ length: plan.quorums.n }, (_, id) => memberOf(cryptography, replicaId(id), firstKey(id))),
   };

@@ -62,6 +62,8 @@ import { CLIENT_ENDPOINT, type Seat, World } from "../world.ts";
 const BUCKET_BITS = 6;
 const RESTART_MEAN_US = 50_000;
 const GARBAGE_PROBABILITY = 0.002;
+/** Matches what a replica logs if `partyOf` or `mayRead` fails. */
+const JUDGE_FAILED = /^partyOf failed|could not decide whether a key may read/;
 
 export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode> {
   readonly keyring: WireKeyring;
@@ -213,13 +215,18 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
     };
   }
 
-  /** Fails the run if up to f faulty replicas make a correct one believe in a fork. */
+  /**
+   * Fails the run if up to f faulty replicas make a correct one believe in a fork. It also fails if the application
+   * cannot judge a key, which a replica only logs.
+   */
   protected loggerOf(node: ReplicaNode): Logger {
     const { byzantine, quorums, oracles } = this.plan;
     if (node.byzantine || byzantine > quorums.f || oracles !== undefined) return silentLogger;
     return {
       ...silentLogger,
-      error: ({ code }, message) => {
+      error: ({ code, error, stack }, message) => {
+        if (JUDGE_FAILED.test(message))
+          this.fail(new Violation("crash", "application", `${message}: ${String(error ?? stack)}`));
         if (code === "FORKED") this.fail(new Violation("liveness", "forks", `${node.name}: ${message}`));
       },
     };

@@ -40,8 +40,13 @@ export class RestrictedReading {
   /** Returns the prover for a connection of the client with this index. */
   proverFor(client: number, node: ReplicaNode, link: Accepted | undefined): KeyProver {
     const { cryptography, clusterId } = this.setup;
+    const { plan, administrator } = this.world;
+    const own = cryptography.signingKey(`client ${client}`);
+    // A user's application does not know the administrator, who therefore connects with the key of the replica.
+    const isOperator = plan.reads !== undefined && client === administrator?.options.index;
     return keyProver({
-      key: cryptography.signingKey(`client ${client}`),
+      key: isOperator ? node.options.signingKey : own,
+      actsAs: own,
       clusterId,
       networkKey: memberOf(cryptography, node.id, node.options.key).networkKey,
       call: (id, method, params) => this.send(client, node, link, this.encodeCall(id, method, params)),
@@ -52,7 +57,8 @@ export class RestrictedReading {
   connectOutsider(node: ReplicaNode): void {
     const { world, random } = this;
     const { epoch } = node;
-    if (node.byzantine || epoch === undefined) return;
+    // Only the built-in counter is sure to refuse the outsider.
+    if (node.byzantine || epoch === undefined || world.plan.reads !== undefined) return;
     let isOpen = true;
     const link = node.accept("outsider", {
       deliver: (frame) => {

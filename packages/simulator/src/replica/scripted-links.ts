@@ -27,7 +27,8 @@ export class ScriptedLinks implements ClientBytes {
     this.rosters = setup.rosters;
     this.random = random;
     this.leaseReader = leaseReader;
-    this.restricted = restrictsReading(world.plan) ? new RestrictedReading(world, setup) : undefined;
+    const isRestricted = restrictsReading(world.plan) || world.plan.reads !== undefined;
+    this.restricted = isRestricted ? new RestrictedReading(world, setup) : undefined;
   }
 
   send(client: SimClient, to: ReplicaId, frame: Uint8Array): void {
