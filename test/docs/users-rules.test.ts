@@ -1,7 +1,6 @@
 /** Checks what the manual promises of the rules of its example with logins. */
-import { createHash } from "node:crypto";
-import { fromHex, signingKeyFromSeed, toHex, type QueryContext } from "narses";
-import { createTestBench, testKey } from "narses/testing";
+import { fromHex, toHex, type QueryContext } from "narses";
+import { createTestBench, testKey, testSigningKey } from "narses/testing";
 import { describe, expect, test } from "vitest";
 import { app } from "../../apps/docs/examples/users/app.ts";
 import { CONSENT_MS, KEY_MS, KEYS_PER_PARTY, KEYS_PER_USER } from "../../apps/docs/examples/users/keys.ts";
@@ -16,7 +15,7 @@ async function open(guard = true) {
   const genesis = { acme: keysOf("acme"), birch: keysOf("birch") };
   const bench = await createTestBench(app, { genesis, guard });
   const consentOf = (name: string, terms: Partial<Terms> = {}): Consent => {
-    const key = signingKeyFromSeed(createHash("sha256").update(`narses test key: ${name}`).digest());
+    const key = testSigningKey(name);
     const usual = { clusterId: "", party: "acme", sponsor: testKey("acme login"), purpose: ATTEMPT };
     const all = { ...usual, until: bench.time + CONSENT_MS, ...terms };
     return { key: testKey(name), until: all.until, signature: toHex(key.sign(consentText(all))) };
@@ -50,12 +49,12 @@ describe("a user's key", () => {
     enrol("alice", "laptop");
     enrol("alice2", "other");
     bench.apply({ type: "write", text: "hello" }, { as: "laptop" });
-    expect(bench.query({ type: "notes" })).toEqual([{ party: "acme", user: "alice", text: "hello" }]);
+    expect(bench.query({ type: "notes" }, { as: "laptop" })).toEqual([{ party: "acme", user: "alice", text: "hello" }]);
     enrol("alice", "phone");
     expect(partiesOf("laptop", "phone", "other")).toEqual([undefined, "acme", "acme"]);
     expect([remove("alice"), remove("alice")]).toEqual(["removed", "had no key"]);
     expect(partiesOf("laptop", "phone", "other")).toEqual([undefined, undefined, "acme"]);
-    expect(() => bench.apply({ type: "write", text: "late" }, { as: "phone" })).toThrow(refused("NOT_ALLOWED"));
+    expect(() => bench.apply({ type: "write", text: "late" }, { as: "phone" })).toThrow(refused("ACCESS_DENIED"));
   });
 
   test("expires, and leaves nothing in the state", async () => {
@@ -74,7 +73,7 @@ describe("a user's key", () => {
     const { bench, enrol, partiesOf } = await open();
     enrol("alice", "laptop");
     bench.outage(KEY_MS);
-    expect(() => bench.apply({ type: "write", text: "late" }, { as: "laptop" })).toThrow(refused("NOT_ALLOWED"));
+    expect(() => bench.apply({ type: "write", text: "late" }, { as: "laptop" })).toThrow(refused("ACCESS_DENIED"));
     expect(partiesOf("laptop")).toEqual([undefined]);
   });
 });
@@ -143,7 +142,7 @@ describe("a party", () => {
       [{ type: "expire", key: testKey("laptop") }, "a timer"],
     ];
     for (const [operation, allowed] of operations)
-      for (const as of ["acme login", "acme manager", "acme gateway", "laptop", "stranger"])
+      for (const as of ["acme login", "acme manager", "acme gateway", "laptop"])
         if (as !== allowed) expect(() => bench.apply(operation, { as })).toThrow(refused("NOT_ALLOWED"));
     expect(partiesOf("acme gateway", "stranger")).toEqual(["acme", undefined]);
   });
@@ -175,7 +174,7 @@ describe("a party", () => {
     replace("login", "acme second");
     expect(bench.work).toBeLessThan(2_000);
     expect(new Set(partiesOf("acme login", ...stolen))).toEqual(new Set([undefined]));
-    expect(() => enrol("alice", "laptop")).toThrow(refused("NOT_ALLOWED"));
+    expect(() => enrol("alice", "laptop")).toThrow(refused("ACCESS_DENIED"));
     enrol("alice", "laptop", "acme second");
     expect(partiesOf("laptop", "phone")).toEqual(["acme", "birch"]);
     expect(bench.store.get("party/acme")).toMatchObject({ used: KEYS_PER_PARTY });

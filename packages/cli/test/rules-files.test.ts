@@ -105,7 +105,9 @@ test("a cluster runs only the approved file of each version, and its chain repla
 
   const bench = await createTestBench(await loadRules(site.path("rules")), { snapshot: site.path("before.snapshot") });
   expect([bench.version, bench.apply({ type: "add", amount: 2 }, { as: "ab".repeat(32) })]).toEqual([1, 7]);
-  bench.upgrade();
+  expect(() => bench.upgrade()).toThrow(/refuses 1 of the pending timers, first "lease"[^]*failTimers: true/);
+  expect([bench.version, bench.store.get("total")]).toEqual([1, 7]);
+  bench.upgrade(2, { failTimers: true });
   expect(bench.store.get("total")).toBe(14);
 
   await site.ok("snapshot save @after.snapshot --dir @c");

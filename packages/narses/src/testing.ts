@@ -1,5 +1,5 @@
 /** `narses/testing` tests an application without a cluster: one operation at a time, or in simulated runs with faults. */
-export { assertSimulation, createTestBench, testKey } from "@narses/simulator";
+export { assertSimulation, createTestBench, testKey, testSigningKey } from "@narses/simulator";
 export type {
   Asking,
   SimulationOptions,

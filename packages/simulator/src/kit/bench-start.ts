@@ -10,6 +10,7 @@ import {
   type Application,
   type BlockHeader,
   type SnapshotHead,
+  type TableWatcher,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { checkAppVersion, endLease, leaseStore, noteAppVersion } from "@narses/execution";
@@ -29,15 +30,17 @@ interface Founding {
   /** The public keys that a `genesis` function receives. */
   readonly keys: readonly string[];
   readonly isOrdered: boolean;
+  readonly tables: TableWatcher;
 }
 
 export async function startFromGenesis(app: Application, founding: Founding): Promise<Start> {
-  const { genesis = null, version: appVersion = oldestVersionOf(app), keys, isOrdered } = founding;
+  const { genesis = null, version: appVersion = oldestVersionOf(app), keys, isOrdered, tables } = founding;
   const state = await openStateOver({ hasher, bucketBits: 10 }, new MemoryBackend());
   noteAppVersion(state, app, { appVersion });
   checkAppVersion(state, app, { appVersion });
   const store = leaseStore(state, isOrdered);
-  const made: unknown = rulesAt(app, appVersion).genesis?.(structuredClone(genesisFor(genesis, keys)), store);
+  const data = structuredClone(genesisFor(genesis, keys));
+  const made: unknown = tables.watch(() => rulesAt(app, appVersion).genesis?.(data, store));
   endLease(store);
   await made; // As on a replica, an async `genesis` fails if it writes after its first await.
   return { state, header: genesisHeader(state.root()) };

@@ -5,7 +5,6 @@ import {
   AppRejection,
   conforming,
   epoch,
-  fromHex,
   NULL_DIGEST,
   requestId,
   rulesAt,
@@ -13,6 +12,7 @@ import {
   seqNum,
   sessionNumber,
   SESSIONS_PER_ANCHOR,
+  TableWatcher,
   TODAYS_PARAMETERS,
   toHex,
   versionOf,
@@ -29,19 +29,23 @@ import {
   type ResultOf,
   type SigningKey,
 } from "@narses/core";
-import { hasher, namedTestKey } from "@narses/crypto";
+import { hasher } from "@narses/crypto";
 import {
   appVersionIn,
   createExecutor,
   guardWith,
   leaseReader,
   nextTimer,
+  refusedTimers,
   upgradeApp,
   type Executor,
+  type Head,
 } from "@narses/execution";
 import { silentLogger } from "@narses/runtime";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { blockHash, createCodec, decodeResult, encodePayload, type Codec, type OperationResult } from "@narses/wire";
+import { signerOf, testKey, type Asking } from "./bench-keys.ts";
+import { hasParty, passesMayRead } from "./bench-readers.ts";
 import { startFromGenesis, startFromSnapshot, type Start } from "./bench-start.ts";
 
 /** The default time of a new bench, which is the start of the year 2030. */
@@ -57,22 +61,22 @@ export interface TestBenchOptions {
   readonly genesis?: unknown;
   /**
    * The path of a snapshot, whose state, version and time replace those of a new cluster. The bench checks the pages,
-   * but not the signatures. `as` then also takes a public key in hex, so that a test can act as a real client.
+   * but not the signatures.
    */
   readonly snapshot?: string;
+  /**
+   * With "open", any key may submit and ask, as in a cluster that does not admit by party. By default, a key needs a
+   * party from the first version of the rules that has `partyOf`.
+   */
+  readonly clients?: "open";
   /** The agreed time at the start, in Unix milliseconds. The default is the start of the year 2030. */
   readonly time?: number;
   /** The version of the rules at the start. As in a new cluster, the default is the oldest one. */
   readonly version?: number;
-  /** Whether the determinism guard repeats each call. The default is true. */
+  /** Whether the determinism guard repeats each call, and overlapping tables are refused. The default is true. */
   readonly guard?: boolean;
   /** Refuses calls that need more work than this, as the cluster parameter does. The default is a new cluster's. */
   readonly workMax?: number;
-}
-
-/** Says who signs. `testKey` returns the public key that belongs to a name. The default is "alice". */
-export interface Asking {
-  readonly as?: string;
 }
 
 /** One application with its state. Each operation and each query is a block of its own. */
@@ -86,13 +90,22 @@ export interface TestBench<
   /**
    * Executes an operation, and returns its result as a client would receive it.
    *
-   * @throws AppRejection if the application refuses, and AssertionError with the cause if it fails.
+   * @throws AppRejection if the application refuses, or ACCESS_DENIED if the key has no party.
+   * @throws AssertionError with the cause if the application fails, or has used two tables that overlap.
    * @example
    * assert.throws(() => bench.apply({ type: "add", amount: -1 }, { as: "bob" }), { code: "TOO_LITTLE" });
    */
   apply<Own extends Op>(operation: Own, asking?: Asking): ResultOf<Own, Result, Types>;
   /** Answers a question. It throws like `apply`. */
   query<Own extends Question>(question: Own, asking?: Asking): AnswerOf<Own, Answer, Types>;
+  /**
+   * Returns whether a replica would let the key read blocks, events and the state. If the bench admits by party,
+   * `partyOf` decides. Otherwise `mayRead` does, and without that function every key may read.
+   *
+   * @example
+   * assert.equal(bench.mayRead({ as: "mallory" }), false);
+   */
+  mayRead(asking?: Asking): boolean;
   /**
    * Lets `ms` milliseconds pass, and fires each timer at its time. A refusal of a timer is ignored, as in a cluster.
    *
@@ -109,9 +122,14 @@ export interface TestBench<
   outage(ms: number): void;
   /**
    * Switches to a later version of the rules, by default the newest, and runs the application's `upgrade`.
+   *
    * @throws AssertionError with the cause if `upgrade` fails.
+   * @throws AssertionError if the new schema refuses a pending timer. `failTimers` says that this is meant, as
+   * `--fail-timers` does in a plan.
+   * @example
+   * bench.upgrade(2, { failTimers: true });
    */
-  upgrade(version?: number): void;
+  upgrade(version?: number, options?: { readonly failTimers?: boolean }): void;
   /**
    * The units of work of the last operation or question. After `advance`, it is that of the most expensive timer.
    * Every bench from `createTestBench` has it.
@@ -130,13 +148,14 @@ export interface TestBench<
   readonly version: number;
 }
 
-/**
- * Returns the public key, in hex, that signs as `name` on a test bench and in `narses dev`. Its secret is public.
- *
- * @example
- * const bench = await createTestBench(app, { genesis: { admin: testKey("alice") } });
- */
-export const testKey = (name: string): string => toHex(namedTestKey(name).publicKey);
+interface BenchSetup extends Start {
+  readonly time: number;
+  readonly parameters: Parameters;
+  readonly isOpen: boolean;
+  readonly checksTables: boolean;
+  /** Holds the tables that `genesis` has used. */
+  readonly tables: TableWatcher;
+}
 
 class Bench implements TestBench {
   readonly events: unknown[] = [];
@@ -147,7 +166,11 @@ class Bench implements TestBench {
   #workPeak = 0;
   readonly #app: Application;
   readonly #state: AuthenticatedState;
-  readonly #executor: Executor;
+  readonly #setup: BenchSetup;
+  #executor: Executor;
+  #admitsByParty = false;
+  /** Holds the tables that the version in force has used. */
+  #tables: TableWatcher;
   readonly #codec: Codec;
   readonly #isOrdered: boolean;
   readonly #session: number;
@@ -159,8 +182,11 @@ class Bench implements TestBench {
     error: ({ stack, reason }) => void this.#failures.push(String(stack ?? reason)),
   };
 
-  constructor(app: Application, { state, header }: Start, time: number, given: Parameters) {
+  constructor(app: Application, setup: BenchSetup) {
+    const { state, header, time, parameters: given } = setup;
     this.#app = app;
+    this.#setup = setup;
+    this.#tables = setup.tables;
     this.#state = state;
     this.time = time;
     this.#isOrdered = given.orderedKeys === true;
@@ -168,28 +194,43 @@ class Bench implements TestBench {
     this.#codec = createCodec({ hasher, clusterId: NULL_DIGEST, epoch: epoch(0), replicas: 1, parameters: given });
     // The snapshot may hold earlier sessions of the same keys.
     this.#session = header.seq === 0 ? 0 : sessionNumber(header.seq, SESSIONS_PER_ANCHOR - 1);
-    const head = { header, hash: blockHash(hasher, header) };
+    this.#executor = this.#executorAt({ header, hash: blockHash(hasher, header) });
+    this.#throwFailure();
+  }
+
+  /** Returns an executor for the version in force, as a replica makes one for each epoch. */
+  #executorAt(head: Head): Executor {
+    const { state, parameters: given, isOpen } = this.#setup;
+    const app = this.#app;
+    this.#admitsByParty ||= !isOpen && rulesAt(app, this.version).partyOf !== undefined;
     const onWork = (units: number): void => {
       this.work = units;
       this.#workPeak = Math.max(this.#workPeak, units);
     };
     // The executor counts work only under a budget.
-    const parameters = { ...given, workMax: given.workMax || Infinity };
-    this.#executor = createExecutor({ state, app, hasher, head, parameters, onWork, logger: this.#logger });
+    const parameters = { ...given, workMax: given.workMax || Infinity, admitsByParty: this.#admitsByParty };
+    return createExecutor({ state, app, hasher, head, parameters, onWork, logger: this.#logger });
   }
 
   get version(): number {
     return appVersionIn(this.#state);
   }
 
-  apply(operation: unknown, { as = "alice" }: Asking = {}): unknown {
+  apply(operation: unknown, asking?: Asking): unknown {
     conforming("operation", rulesAt(this.#app, this.version).operation, operation);
-    return this.#submit({ kind: "apply", payload: encodePayload(operation) }, as);
+    return this.#submit({ kind: "apply", payload: encodePayload(operation) }, signerOf(asking));
   }
 
-  query(question: unknown, { as = "alice" }: Asking = {}): unknown {
+  query(question: unknown, asking?: Asking): unknown {
     conforming("question", rulesAt(this.#app, this.version).question, question);
-    return this.#submit({ kind: "query", payload: encodePayload(question) }, as);
+    return this.#submit({ kind: "query", payload: encodePayload(question) }, signerOf(asking));
+  }
+
+  mayRead(asking?: Asking): boolean {
+    const place = { time: this.time, seq: this.#executor.head.header.seq };
+    const judging = { app: this.#app, state: this.#state, ordered: this.#isOrdered, version: this.version, place };
+    const { publicKey } = signerOf(asking);
+    return this.#admitsByParty ? hasParty(judging, publicKey) : passesMayRead(judging, publicKey);
   }
 
   advance(ms: number): void {
@@ -214,21 +255,31 @@ class Bench implements TestBench {
     return this.time + ms;
   }
 
-  upgrade(version: number = versionOf(this.#app)): void {
+  upgrade(version: number = versionOf(this.#app), { failTimers = false } = {}): void {
     if (!Number.isSafeInteger(version) || version <= this.version || version > versionOf(this.#app)) {
       const have = `version ${this.version} is in force, and the application's newest is ${versionOf(this.#app)}`;
       throw new RangeError(`cannot upgrade to version ${version}: ${have}. Set \`version\` and \`oldestVersion\``);
     }
+    const refused = failTimers ? undefined : refusedTimers(this.#state, rulesAt(this.#app, version).operation);
+    if (refused !== undefined) {
+      const message =
+        `the schema of version ${version} refuses ${refused.count} of the pending timers, first ${refused.first}, ` +
+        "so a cluster would refuse the plan. Let the new version accept such operations. " +
+        `If these timers are meant to fail, call bench.upgrade(${version}, { failTimers: true })`;
+      throw new AssertionError({ message });
+    }
     upgradeApp({ state: this.#state, app: this.#app, ordered: this.#isOrdered, logger: this.#logger }, version);
-    this.#executor.reset(this.#executor.head); // The executor may have cached values that the upgrade has changed.
+    this.#executor = this.#executorAt(this.#executor.head);
+    this.#tables = new TableWatcher("used");
     this.#throwFailure();
   }
 
-  #submit(operation: Operation, name: string): unknown {
-    const ackLow = this.#lastRids.get(name) ?? 0;
-    const parts = { key: this.#keyOf(name), session: this.#session, ridFirst: requestId(ackLow + 1), ackLow };
+  #submit(operation: Operation, key: SigningKey): unknown {
+    const signer = toHex(key.publicKey);
+    const ackLow = this.#lastRids.get(signer) ?? 0;
+    const parts = { key, session: this.#session, ridFirst: requestId(ackLow + 1), ackLow };
     const bundle = this.#codec.makeBundle({ ...parts, operations: [operation] });
-    this.#lastRids.set(name, ackLow + 1);
+    this.#lastRids.set(signer, ackLow + 1);
     const result = this.#execute([bundle]).at(-1);
     if (result?.status === "ok") return result.value;
     throw new AppRejection(
@@ -238,18 +289,12 @@ class Bench implements TestBench {
     );
   }
 
-  /** The executor trusts the replica to have checked the signature, so any key can sign for a real one. */
-  #keyOf(name: string): SigningKey {
-    const key = namedTestKey(name);
-    const isReal = this.#session > 0 && /^[0-9a-f]{64}$/.test(name);
-    return isReal ? { publicKey: fromHex(name), sign: (message) => key.sign(message) } : key;
-  }
-
   /** Executes one block, and returns the results of its timers followed by those of its bundles. */
   #execute(bundles: Batch["bundles"]): readonly OperationResult[] {
     const seq = seqNum(this.#executor.head.header.seq + 1);
     const batch = this.#codec.makeBatch(epoch(0), this.time, bundles);
-    const { block } = this.#executor.execute(seq, batch, { view: view(0), seq, digest: batch.digest, commits: [] });
+    const certificate = { view: view(0), seq, digest: batch.digest, commits: [] };
+    const { block } = this.#tables.watch(() => this.#executor.execute(seq, batch, certificate));
     const results = block.results
       .toReversed()
       .flat()
@@ -264,6 +309,11 @@ class Bench implements TestBench {
     const [cause] = this.#failures.splice(0);
     if (cause !== undefined)
       throw new AssertionError({ message: `the state machine failed, and its writes were undone: ${cause}` });
+    const { overlap } = this.#tables;
+    if (overlap === undefined || !this.#setup.checksTables) return;
+    // Nobody can change a file of an earlier release, and a test must still be able to upgrade from it.
+    if (rulesFolderOf(this.#app)?.holding(this.version)?.isSealed !== false)
+      throw new AssertionError({ message: overlap });
   }
 }
 
@@ -292,16 +342,20 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
   app: Application<Op, Result, Question, Answer, Types>,
   options: TestBenchOptions = {},
 ): Promise<TestBench<Op, Result, Question, Answer, Types> & { readonly work: number }> {
-  const { workMax, snapshot, guard = true } = options;
+  const { workMax, snapshot, clients, guard = true } = options;
+  if (clients !== undefined && clients !== "open")
+    throw new TypeError(`\`clients\` must be "open", got ${JSON.stringify(clients)}. Leave it out to admit by party`);
   const parameters = { ...TODAYS_PARAMETERS, ...(workMax !== undefined && { workMax }) };
   if (guard && rulesFolderOf(app) === undefined) warnOfSource();
   const running: Application = guard ? guardWith(app as Application, { refusesUnknown: true }) : app;
   if (snapshot !== undefined && (options.genesis ?? options.version) !== undefined)
     throw new TypeError("a snapshot brings its own state, so it cannot be combined with `genesis` or `version`");
   const keys = ["alice", "bob", "carol"].map(testKey);
+  const tables = new TableWatcher("used");
   const start = await (snapshot === undefined
-    ? startFromGenesis(running, { ...options, keys, isOrdered: parameters.orderedKeys === true })
+    ? startFromGenesis(running, { ...options, keys, tables, isOrdered: parameters.orderedKeys === true })
     : startFromSnapshot(running, snapshot));
   const { time = snapshot === undefined ? START_MS : start.header.timestampMs } = options;
-  return new Bench(running, start, time, parameters) as Bench & TestBench<Op, Result, Question, Answer, Types>;
+  const setup = { ...start, time, parameters, tables, isOpen: clients === "open", checksTables: guard };
+  return new Bench(running, setup) as Bench & TestBench<Op, Result, Question, Answer, Types>;
 }
