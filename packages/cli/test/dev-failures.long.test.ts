@@ -6,13 +6,13 @@ import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { JsonProgram } from "../../../test/support/json-program.ts";
+import { JsonProgram, type JsonLine } from "../../../test/support/json-program.ts";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const root = suiteDirectory();
 const file = join(root, "app.js");
-const rules = (loop: string): string => `import { AppRejection } from "@narses/core";
+const rules = (loop: string): string => `import { AppRejection } from "narses";
 const acts = {
   boom: ({ n }) => { throw new RangeError("boom " + n); },
   date: () => new Date(0),
@@ -21,6 +21,7 @@ const acts = {
   refuse: () => { throw new AppRejection("NO", "not now", { why: undefined }); },
   loop: () => { ${loop} },
   fine: () => "fine",
+  hour: () => { console.log("asked for the hour"); return new Date(0).getHours(); },
 };
 export const app = { apply: (op, context) => acts[op.act](op, context), query: (question) => { throw new RangeError("no " + question); } };
 `;
@@ -38,8 +39,8 @@ async function ask(path: string, body: unknown): Promise<string> {
 }
 
 beforeAll(async () => {
-  mkdirSync(join(root, "node_modules/@narses"), { recursive: true });
-  symlinkSync(at("../../core"), join(root, "node_modules/@narses/core"));
+  mkdirSync(join(root, "node_modules"), { recursive: true });
+  symlinkSync(at("../../narses"), join(root, "node_modules/narses"));
   writeFileSync(join(root, "package.json"), '{ "type": "module" }');
   writeFileSync(file, rules("while (true);"));
   const argv = [
@@ -52,7 +53,7 @@ beforeAll(async () => {
     "--data",
     join(root, ".narses"),
   ];
-  dev = new JsonProgram(process.execPath, argv, { cwd: at("..") });
+  dev = new JsonProgram(process.execPath, argv, { cwd: at(".."), env: { ...process.env, TZ: "Asia/Tokyo" } });
   await dev.next("ready");
   url = String((await dev.next("listening"))["url"]);
 });
@@ -80,6 +81,14 @@ test.each([
   ["refuse", "the data of its AppRejection NO is a value that cannot be encoded: value.why is undefined"],
 ])("a reason that a replica would only log reaches the caller: %s", async (act, reason) => {
   expect(await ask("/submit", { act })).toContain(reason);
+});
+
+test("the rules run sealed, so local time is UTC, and each call prints once", async () => {
+  dev.type('{"act": "hour"}\n{"act": "hour"}\n{"act": "fine"}');
+  const lines: JsonLine[] = [];
+  while (lines.at(-1)?.["result"] !== "fine") lines.push(await dev.until(() => true));
+  expect(lines.filter(({ event }) => event === "result").map(({ result }) => result)).toEqual([0, 0, "fine"]);
+  expect(lines.filter(({ event }) => event === "printed")).toHaveLength(2);
 });
 
 test("an endless operation is reported, and is abandoned when the application is fixed", async () => {

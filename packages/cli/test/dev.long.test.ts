@@ -14,7 +14,7 @@ const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url
 const root = suiteDirectory();
 const file = join(root, "app.ts");
 
-const rules = (body: string): string => `import { AppRejection, type StateMachine } from "@narses/core";
+const rules = (body: string): string => `import { AppRejection, type StateMachine } from "narses";
 import { limit } from "./limit";
 export const app: StateMachine<{ readonly add: number }, number> = {
   apply({ add }, { store }) {
@@ -68,8 +68,8 @@ function ask(
 }
 
 beforeAll(async () => {
-  mkdirSync(join(root, "node_modules/@narses"), { recursive: true });
-  symlinkSync(at("../../core"), join(root, "node_modules/@narses/core"));
+  mkdirSync(join(root, "node_modules"), { recursive: true });
+  symlinkSync(at("../../narses"), join(root, "node_modules/narses"));
   writeFileSync(join(root, "limit.ts"), "export const limit = 100;\n");
   writeFileSync(file, GOOD);
   dev = start();
@@ -194,6 +194,8 @@ test("a new version replays the earlier operations, and reports those that it no
 test("a non-deterministic application stops with APP_NONDETERMINISTIC, and restarts when it is fixed", async () => {
   writeFileSync(file, rules('if (add === 7) store.put("at", Date.now());'));
   await dev.next("ready");
+  dev.type(".kill 0"); // The guard does not belong to one replica.
+  await dev.next("kill");
   dev.type('{"add": 7}');
   expect(await dev.next("problem")).toMatchObject({ code: "APP_NONDETERMINISTIC", running: false });
   writeFileSync(file, GOOD);
@@ -213,7 +215,7 @@ test("a restarted session resumes its history, and exits at the end of its input
 });
 
 test("switches keys, shows events, serves an allowed page, and replays each operation with its own key", async () => {
-  const signers = (mark: string) => `import { defineStateMachine, toHex } from "@narses/core";
+  const signers = (mark: string) => `import { defineStateMachine, toHex } from "narses";
 export const genesis = (_admin, alice) => alice;
 export const app = defineStateMachine({
   genesis: (alice, store) => store.put("alice", alice),

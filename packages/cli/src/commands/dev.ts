@@ -3,7 +3,7 @@ import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { Option, type Command } from "commander";
 import { REPLICAS_MAX, type EngineName } from "@narses/core";
-import type { Clients } from "../dev/messages.ts";
+import { CLUSTER_FOLDER, type Clients } from "../dev/messages.ts";
 import { CommandError, EXIT, type Exit } from "../failure.ts";
 import { examples, integerOption, originList } from "../options.ts";
 import type { Product } from "../product.ts";
@@ -108,17 +108,21 @@ export function registerDev(program: Command, runner: Runner, { name }: Product)
     .requiredOption("--clients <WHO>")
     .option("--websockets")
     .requiredOption("--replicas <N>", "", integerOption(1, REPLICAS_MAX));
-  runner.run(host, async ({ signal }, _args, flags: HostFlags) => {
+  runner.run(host, async ({ output, signal }, _args, flags: HostFlags) => {
     process.setSourceMapsEnabled(true);
-    const [{ loadAppModule }, { reportFailure }] = await Promise.all([
+    const [{ loadRules }, { buildRules, loadAppModule }, { reportFailure }] = await Promise.all([
+      import("@narses/rules"),
       import("@narses/rules/sources"),
       import("../dev/report-to-parent.ts"),
     ]);
     try {
       // Load the application before the replica code, so that an error in it is reported at once.
-      const module = await loadAppModule(flags.app, { guard: true });
+      const module = await loadAppModule(flags.app);
+      const built = await buildRules(flags.app, join(flags.directory, "rules"));
+      for (const warning of built.warnings) output.note(`warning: ${warning}`);
+      const rules = await loadRules(built.file);
       const { hostCluster } = await import("../dev/host.ts");
-      return await hostCluster({ ...flags, module }, signal);
+      return await hostCluster({ ...flags, directory: join(flags.directory, CLUSTER_FOLDER), module, rules }, signal);
     } catch (error) {
       return reportFailure(error);
     }

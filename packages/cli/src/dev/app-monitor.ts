@@ -1,9 +1,12 @@
 /**
  * Captures what the application throws and prints under `narses dev`. Replicas agree only that a call failed, but a
- * developer needs the stack trace. Output is shown once, although every replica runs each call.
+ * developer needs the stack trace.
+ *
+ * Every replica runs each call, but only the first one to reach a block is watched, and runs under the determinism
+ * guard. No client can therefore get an answer that the guard has not checked.
  */
 import process from "node:process";
-import type { Application, StateMachine } from "@narses/core";
+import { rulesAt, versionOf, withNewInstances, type Application } from "@narses/core";
 import { DeterminismViolation, guardDeterminism, REJECTION_CODE_LENGTH_MAX } from "@narses/execution";
 import { encodePayload } from "@narses/wire";
 import { toJson } from "../output.ts";
@@ -12,8 +15,9 @@ import { toJson } from "../output.ts";
 const FAILURES_MAX = 4_096;
 const CALL_LENGTH_MAX = 200;
 const FRAMES_SHOWN_MAX = 3;
-/** Matches the stack frames of Node and of Narses, which do not help to find a mistake in the application. */
-const FRAMEWORK_FRAME = /node:|node_modules|\/(core|execution|runtime|host|cli)\/(src|dist)\//;
+/** Matches the stack frames of Node, Narses and other packages. A rules file names a package with its version. */
+const FRAMEWORK_FRAME =
+  /node:|node_modules|@\d+\.\d+\.\d|\/packages\/(core|execution|rules|runtime|host|cli)\/(src|dist)\//;
 const LINES_WAITING_MAX = 1_000;
 const PRINT_EVERY_MS = 50;
 
@@ -26,23 +30,40 @@ export type CallName = { readonly seq: number } & ({ readonly rid: number } | { 
 const keyOf = (call: CallName): string =>
   `${call.seq} ${"rid" in call ? call.rid : Buffer.from(encodePayload(call.question)).toString("hex")}`;
 
+/** A call whose start and failure the user may get to see. */
+interface ShownCall {
+  readonly name: CallName;
+  readonly kind: "operation" | "question";
+  readonly value: unknown;
+}
+
+interface MonitorOptions {
+  /** The result of `loadRules` for the one file of this generation. */
+  readonly rules: Application;
+  /** Is notified of each operation and question when the first replica starts it. */
+  readonly begins: (call: string) => void;
+  /** Is notified at once, because the other replicas would go on and answer. */
+  readonly onViolation: (violation: DeterminismViolation) => void;
+}
+
 export class AppMonitor {
+  readonly #options: MonitorOptions;
+  readonly #guarded: Application;
+  /** The highest block for which the application was called, and the replica that called it first. */
+  #lead = { seq: -1, replica: 0 };
   readonly #failures = new Map<string, string>();
-  readonly #begins: (call: string) => void;
-  #latest = "";
   readonly #lines: string[] = [];
   #silent = false;
 
-  /**
-   * `begins` is notified of each call when the first replica starts it. The constructor replaces the console's methods.
-   */
-  constructor(begins: (call: string) => void) {
-    this.#begins = begins;
+  /** The constructor replaces the console's methods. */
+  constructor(options: MonitorOptions) {
+    this.#options = options;
     const print = (...values: readonly unknown[]): void => {
       if (!this.#silent && this.#lines.length < LINES_WAITING_MAX) this.#lines.push(values.map(textOf).join(" "));
     };
     Object.assign(console, { log: print, info: print, debug: print, warn: print, error: print });
     setInterval(() => this.flush(), PRINT_EVERY_MS).unref();
+    this.#guarded = this.#newInstance(guardDeterminism);
   }
 
   flush(): void {
@@ -54,43 +75,63 @@ export class AppMonitor {
     return this.#failures.get(keyOf(call));
   }
 
-  /**
-   * Wraps the state machine in the determinism guard. Its output is shown only while `isShown` returns true.
-   */
-  watch(app: StateMachine, isShown: () => boolean): StateMachine {
-    const captureOutput = <T>(call: () => T): T => this.#printing(isShown(), call);
-    const guarded = guardDeterminism(app);
+  /** Returns the rules for one start of a replica. */
+  rulesFor(replica: number): Application {
+    const own = this.#newInstance();
+    const run = <T>(seq: number, call: (app: Application) => T, shown?: ShownCall): T => {
+      if (seq > this.#lead.seq) this.#lead = { seq, replica };
+      if (this.#lead.seq !== seq || this.#lead.replica !== replica) return this.#silently(() => call(own));
+      return shown === undefined ? this.#checked(call) : this.#runAndRecord(shown, () => this.#checked(call));
+    };
     return {
-      ...guarded,
-      apply: (op, context) =>
-        this.#runAndRecord({ seq: context.seq, rid: context.rid }, ["operation", op], () =>
-          captureOutput(() => guarded.apply(op, context)),
-        ),
-      ...(guarded.query !== undefined && {
-        query: (question, context) =>
-          this.#runAndRecord({ seq: context.seq, question }, ["question", question], () =>
-            captureOutput(() => guarded.query?.(question, context)),
-          ),
+      ...own,
+      genesis: (data, store) => run(0, (app) => app.genesis?.(data, store)),
+      apply(op, context) {
+        const { seq, rid } = context;
+        return run(seq, (app) => app.apply(op, context), { name: { seq, rid }, kind: "operation", value: op });
+      },
+      ...(own.query !== undefined && {
+        query(question, context) {
+          const { seq } = context;
+          const shown: ShownCall = { name: { seq, question }, kind: "question", value: question };
+          return run(seq, (app) => app.query?.(question, context), shown);
+        },
+      }),
+      ...(own.partyOf !== undefined && {
+        partyOf: (key, context) => run(context.seq, (app) => app.partyOf?.(key, context)),
       }),
     };
   }
 
-  /** Hides what a mirror prints for operations. It has no guard, because an ended question would leave the traps set. */
-  silence(app: Application): Application {
-    const { version, oldestVersion, sharesValues } = app;
+  /** Returns the rules for a mirror, and hides what they print for operations. */
+  rulesForMirror(): Application {
+    const app = this.#newInstance();
     return {
-      version,
-      oldestVersion,
-      sharesValues,
-      genesis: (data, store) => this.#printing(false, () => app.genesis?.(data, store)),
-      apply: (op, context) => this.#printing(false, () => app.apply(op, context)),
-      query: app.query?.bind(app),
-      partyOf: app.partyOf && ((key, context) => this.#printing(false, () => app.partyOf?.(key, context))),
-    } as Application;
+      ...app,
+      genesis: (data, store) => this.#silently(() => app.genesis?.(data, store)),
+      apply: (op, context) => this.#silently(() => app.apply(op, context)),
+      ...(app.partyOf !== undefined && {
+        partyOf: (key, context) => this.#silently(() => app.partyOf?.(key, context)),
+      }),
+    };
   }
 
-  #printing<T>(isShown: boolean, call: () => T): T {
-    this.#silent = !isShown;
+  #newInstance(wrap: (rules: Application) => Application = (rules) => rules): Application {
+    const { rules } = this.#options;
+    return this.#silently(() => rulesAt(wrap(withNewInstances(rules)), versionOf(rules)));
+  }
+
+  #checked<T>(call: (guarded: Application) => T): T {
+    try {
+      return call(this.#guarded);
+    } catch (error) {
+      if (error instanceof DeterminismViolation) this.#options.onViolation(error);
+      throw error;
+    }
+  }
+
+  #silently<T>(call: () => T): T {
+    this.#silent = true;
     try {
       return call();
     } finally {
@@ -101,10 +142,9 @@ export class AppMonitor {
   /**
    * Runs a call and records its failure. That includes a result that cannot be encoded, which a replica would only log.
    */
-  #runAndRecord<T>(name: CallName, [kind, value]: readonly [string, unknown], call: () => T): T {
+  #runAndRecord<T>({ name, kind, value }: ShownCall, call: () => T): T {
     const key = keyOf(name);
-    if (key !== this.#latest) this.#begins(`${kind} ${textOf(value).slice(0, CALL_LENGTH_MAX)}`);
-    this.#latest = key;
+    this.#options.begins(`${kind} ${textOf(value).slice(0, CALL_LENGTH_MAX)}`);
     let result: T;
     try {
       result = call();

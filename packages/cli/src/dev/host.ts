@@ -37,7 +37,10 @@ import { LiveHost } from "./live-host.ts";
 import { keepMirror } from "../gateway-mirror.ts";
 
 export interface HostOptions {
+  /** The module gives the genesis data and the clients' schemas. */
   readonly module: AppModule;
+  /** The rules file that was built from the module. The replicas run it. */
+  readonly rules: Application;
   /** New directory for the cluster. */
   readonly directory: string;
   readonly log: string;
@@ -69,11 +72,6 @@ class Cluster {
     this.#start = start;
     this.#running = made.homes.map(() => undefined);
     this.#failed = failed;
-  }
-
-  /** The first running replica. Only its output is shown. */
-  get first(): number {
-    return this.#running.findIndex((replica) => replica !== undefined);
   }
 
   async start(id: number): Promise<void> {
@@ -213,14 +211,13 @@ async function answer(call: Call, cluster: Cluster, clients: NamedClients, live:
 
 /** Runs the cluster until the signal, or until the parent disconnects. */
 export async function hostCluster(
-  { module: { app, genesis }, directory, log, engine, replicas, clients: who, websockets = false }: HostOptions,
+  { module: { app, genesis }, rules, directory, log, engine, replicas, clients: who, websockets = false }: HostOptions,
   signal: AbortSignal,
 ): Promise<Exit> {
   const ended = new Promise<void>((resolve) => {
     signal.addEventListener("abort", () => resolve(), { once: true });
     process.once("disconnect", () => resolve());
   });
-  const monitor = new AppMonitor((text) => void reportToParent({ type: "begins", text }));
   const port = await freePorts(websockets ? 2 * replicas : replicas);
   const keys = GENESIS_KEYS.map((name) => toHex(namedTestKey(name).publicKey));
   const made = await createCluster(directory, {
@@ -235,8 +232,10 @@ export async function hostCluster(
   const logger = createPinoLogger({}, openLogDestination(log));
   const { promise: broken, reject: fail } = Promise.withResolvers<never>();
   broken.catch((error: unknown) => void reportToParent({ type: "failed", failure: failureOf(error) }));
+  const begins = (text: string): void => void reportToParent({ type: "begins", text });
+  const monitor = new AppMonitor({ rules, begins, onViolation: fail });
   const start = (home: string, id: number): Promise<RunningReplica> =>
-    startReplica({ home, app: monitor.watch(app, () => cluster.first === id), logger });
+    startReplica({ home, app: monitor.rulesFor(id), logger });
   const cluster = new Cluster(made, start, fail);
   await cluster.each((id) => cluster.start(id));
   const clients = clientsOf(made, app);
@@ -246,7 +245,7 @@ export async function hostCluster(
   const reader = await Promise.race([broken, openReader()]);
   reportEvents(await reader.subscribe({ from: 1 })).catch((error: unknown) => fail(error as Error));
   const note = (text: string): void => void process.stderr.write(`${text}\n`);
-  const live = new LiveHost(() => keepMirror({ app: monitor.silence(app), connect: openReader, note }));
+  const live = new LiveHost(() => keepMirror({ app: monitor.rulesForMirror(), connect: openReader, note }));
   process.on("message", ({ id, call }: Request) => {
     Promise.race([answer(call, cluster, clients, live), broken])
       .finally(() => monitor.flush())

@@ -6,6 +6,9 @@ import type { Failure } from "../failure.ts";
 /** The name of the key in the cluster's admin.key. Any other name stands for its test key. */
 export const ADMIN = "admin";
 
+/** The folder of a generation holds its rules file, and its cluster in a folder of this name. */
+export const CLUSTER_FOLDER = "cluster";
+
 /** Who may use the cluster: any key, or the keys to which the application gives a party. */
 export type Clients = "open" | "application";
 

@@ -14,7 +14,15 @@ import { toJson } from "../output.ts";
 import { count, plural } from "../table.ts";
 import { Generation } from "./generation.ts";
 import { History, OPERATIONS_MAX, type Entry } from "./history.ts";
-import { ADMIN, type Admit, type Answer, type Clients, type Description, type ReplicaLine } from "./messages.ts";
+import {
+  ADMIN,
+  CLUSTER_FOLDER,
+  type Admit,
+  type Answer,
+  type Clients,
+  type Description,
+  type ReplicaLine,
+} from "./messages.ts";
 import { changed, stateOf } from "./watch-files.ts";
 
 export interface Events {
@@ -37,7 +45,7 @@ export interface SessionOptions {
   readonly websockets: boolean;
 }
 
-/** Matches the folders that hold the replicas of one generation each. */
+/** Matches the folders that hold one generation each. */
 const GENERATION_FOLDER = /^ledger-[0-9a-f]{12}$/;
 const generationFoldersIn = (directory: string): readonly string[] =>
   (existsSync(directory) ? readdirSync(directory) : [])
@@ -56,7 +64,9 @@ const REPLAYED_OPERATION_MS_MAX = 10_000;
  * leaves them behind.
  */
 async function assertAlone(directory: string): Promise<void> {
-  const folders = generationFoldersIn(directory);
+  const folders = generationFoldersIn(directory)
+    .map((folder) => join(folder, CLUSTER_FOLDER))
+    .filter((folder) => existsSync(folder));
   if (folders.length === 0) return;
   const { holderOf } = await import("@narses/host");
   const pid = folders

@@ -103,7 +103,7 @@ interface Subject {
   readonly warn: (topic: string, text: string) => void;
 }
 
-/** The replicas of `narses dev` share one application, which should get each warning once. */
+/** The replicas of one process may share an application, which should get each warning once. */
 const warnedByApp = new WeakMap<object, Set<string>>();
 
 function warningOnce(app: object): Subject["warn"] {
@@ -223,7 +223,7 @@ function watcherOf({ file, reloaded, refusesUnknown, warn }: Subject, hazards: H
     else warn(api, `the state machine used ${api}: ${why}${at === undefined ? "" : ` (at ${at})`}`);
     return isViolation;
   }
-  // `narses dev` runs the source of what will become a rules file with its own arithmetic.
+  // `narses start --guard` runs the source of what will become a rules file with its own arithmetic.
   const isSource = file === undefined && reloaded !== undefined;
   return {
     forbids: (api, why) => note(api, why, !(isSource && why === FLOAT)),
