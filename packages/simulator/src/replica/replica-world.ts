@@ -45,6 +45,7 @@ import { Retention } from "../retention/retention.ts";
 import { tasksOf } from "../supervision/tasks.ts";
 import { TimeLimit } from "../supervision/time-limit.ts";
 import { BlockReader } from "./executed-block.ts";
+import { failedAdmission } from "./failed-admission.ts";
 import { Connections } from "../links/connections.ts";
 import type { SimNode, WatchedDisk, WatchedLog } from "../node.ts";
 import { drawNextParameters, type RunPlan } from "../options.ts";
@@ -62,8 +63,6 @@ import { CLIENT_ENDPOINT, type Seat, World } from "../world.ts";
 const BUCKET_BITS = 6;
 const RESTART_MEAN_US = 50_000;
 const GARBAGE_PROBABILITY = 0.002;
-/** Matches what a replica logs if `partyOf` or `mayRead` fails. */
-const JUDGE_FAILED = /^partyOf failed|could not decide whether a key may read/;
 
 export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode> {
   readonly keyring: WireKeyring;
@@ -224,9 +223,10 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
     if (node.byzantine || byzantine > quorums.f || oracles !== undefined) return silentLogger;
     return {
       ...silentLogger,
-      error: ({ code, error, stack }, message) => {
-        if (JUDGE_FAILED.test(message))
-          this.fail(new Violation("crash", "application", `${message}: ${String(error ?? stack)}`));
+      error: (fields, message) => {
+        const failed = this.plan.reads === undefined ? undefined : failedAdmission(fields, message);
+        if (failed !== undefined) this.fail(failed);
+        const { code } = fields;
         if (code === "FORKED") this.fail(new Violation("liveness", "forks", `${node.name}: ${message}`));
       },
     };
