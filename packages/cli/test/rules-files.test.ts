@@ -147,7 +147,7 @@ test("a failed upgrade keeps the old file in force, and the next version starts 
   await until(() => site.replicas[0]!.cluster.appVersion === 2);
   await expect(site.submit("c", 1, { type: "reset" })).rejects.toHaveProperty("data.code", "OPERATION_INVALID");
   await restart();
-  await change("--app @rules");
+  await change("--app @rules --fail-timers");
   expect(await add(0)).toBe(26);
   await site.expectOutput("verify chain --dir @c --app @rules", 0, /every result and state root is the same/);
 });
