@@ -45,6 +45,7 @@ import { Retention } from "../retention/retention.ts";
 import { tasksOf } from "../supervision/tasks.ts";
 import { TimeLimit } from "../supervision/time-limit.ts";
 import { BlockReader } from "./executed-block.ts";
+import { failedAdmission } from "./failed-admission.ts";
 import { Connections } from "../links/connections.ts";
 import type { SimNode, WatchedDisk, WatchedLog } from "../node.ts";
 import { drawNextParameters, type RunPlan } from "../options.ts";
@@ -213,13 +214,19 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
     };
   }
 
-  /** Fails the run if up to f faulty replicas make a correct one believe in a fork. */
+  /**
+   * Fails the run if up to f faulty replicas make a correct one believe in a fork. It also fails if the application
+   * cannot judge a key, which a replica only logs.
+   */
   protected loggerOf(node: ReplicaNode): Logger {
     const { byzantine, quorums, oracles } = this.plan;
     if (node.byzantine || byzantine > quorums.f || oracles !== undefined) return silentLogger;
     return {
       ...silentLogger,
-      error: ({ code }, message) => {
+      error: (fields, message) => {
+        const failed = this.plan.reads === undefined ? undefined : failedAdmission(fields, message);
+        if (failed !== undefined) this.fail(failed);
+        const { code } = fields;
         if (code === "FORKED") this.fail(new Violation("liveness", "forks", `${node.name}: ${message}`));
       },
     };
