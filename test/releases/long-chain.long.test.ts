@@ -14,7 +14,8 @@ const site = new Site();
 const linksIn = async (file: string): Promise<number | undefined> => (await loadCluster(site.path(file))).links?.length;
 
 beforeAll(async () => {
-  await site.createCluster({ replicas: 1 });
+  // A client of 0.7 reads no later version.
+  await site.createCluster({ replicas: 1, parameters: { executionVersion: 2 } });
   await site.stop();
   const clientKeys = Array.from({ length: 3_600 }, () => toHex(signingKeyFromSeed(generateSeed()).publicKey));
   await ageCluster(site.path("old"), { plans: PLANS, change: () => ({ clientKeys }) });
