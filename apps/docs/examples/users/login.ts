@@ -20,7 +20,12 @@ export interface LoginOptions {
   readonly gateway: string;
   readonly cluster: ClusterConfig;
   readonly key: SigningKey;
-  readonly provider: { readonly issuer: string; readonly clientId: string; readonly secret: string };
+  readonly provider: {
+    readonly issuer: string;
+    readonly clientId: string;
+    readonly secret: string;
+    readonly sendsSecretInBody?: boolean;
+  };
 }
 
 const beginning = z.object({ key: hex32 });
@@ -28,16 +33,29 @@ const ending = z.object({ attempt: hex32, search: z.string(), consent });
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
-function discover({ issuer, clientId, secret }: LoginOptions["provider"]): Promise<openid.Configuration> {
-  const url = new URL(issuer);
+/** OpenID Connect sends the secret in a header by default. Some providers take it only in the request's body. */
+export function authentication({ secret, sendsSecretInBody = false }: LoginOptions["provider"]): openid.ClientAuth {
+  return (server, ...request) => {
+    const takesHeader = server.token_endpoint_auth_methods_supported?.includes("client_secret_basic") ?? true;
+    const method = takesHeader && !sendsSecretInBody ? openid.ClientSecretBasic : openid.ClientSecretPost;
+    method(secret)(server, ...request);
+  };
+}
+
+export async function discover(options: LoginOptions["provider"]): Promise<openid.Configuration> {
+  const url = new URL(options.issuer);
   const execute = url.hostname === "127.0.0.1" ? [openid.allowInsecureRequests] : [];
-  return openid.discovery(url, clientId, undefined, openid.ClientSecretBasic(secret), { execute, timeout: 10 });
+  const provider = await openid.discovery(url, options.clientId, {}, authentication(options), { execute, timeout: 10 });
+  // A provider need not list its methods. If it ignores PKCE, the nonce still ties each login to its key.
+  if (provider.serverMetadata().code_challenge_methods_supported?.includes("S256") === false)
+    throw new RangeError("the provider offers PKCE only without S256; enable that method there");
+  return provider;
 }
 
 export async function createLogin(options: LoginOptions): Promise<{ web: Express; close(): void }> {
   const { party, origin, gateway, cluster, key } = options;
   const provider = await discover(options.provider);
-  if (!provider.serverMetadata().supportsPKCE()) throw new RangeError("the provider must support PKCE with S256");
+  const redirect = new URL("/", origin).href;
   const client = await connectGateway({ url: gateway, cluster, key, app });
   const { result: own } = await client.query({ type: "me" });
   if (own?.role !== "login" || own.party !== party) throw new RangeError(`this is not the login key of ${party}`);
@@ -73,7 +91,7 @@ export async function createLogin(options: LoginOptions): Promise<{ web: Express
     const attempt = randomBytes(32).toString("hex");
     const browserKey = beginning.parse(request.body).key;
     const url = openid.buildAuthorizationUrl(provider, {
-      redirect_uri: `${origin}/`,
+      redirect_uri: redirect,
       scope: "openid",
       state: attempt,
       nonce: nonceOf(browserKey, attempt),
@@ -85,7 +103,7 @@ export async function createLogin(options: LoginOptions): Promise<{ web: Express
 
   web.post("/enrol", async (request, response) => {
     const { attempt, search, consent } = ending.parse(request.body);
-    const returnedTo = Object.assign(new URL(origin), { search });
+    const returnedTo = Object.assign(new URL(redirect), { search });
     const checks = {
       expectedState: attempt,
       pkceCodeVerifier: verifierOf(consent.key, attempt),

@@ -13,6 +13,7 @@ const { values } = parseArgs({
     gateway: { type: "string", default: "http://127.0.0.1:7070" },
     issuer: { type: "string", default: "http://127.0.0.1:4000" },
     "client-id": { type: "string", default: "notes" },
+    "secret-in-body": { type: "boolean", default: false },
   },
 });
 const { party, port, gateway, issuer, origin = `http://127.0.0.1:${port}` } = values;
@@ -25,7 +26,7 @@ const { web } = await createLogin({
   gateway,
   cluster: await loadCluster(`${party}/cluster.json`),
   key: signingKeyFromSeed(loadKeyFile(values.key ?? `${party}-login.key`).seed),
-  provider: { issuer, clientId: values["client-id"], secret },
+  provider: { issuer, clientId: values["client-id"], secret, sendsSecretInBody: values["secret-in-body"] },
 });
 const server = web.listen(Number(port), "127.0.0.1");
 server.maxConnections = 1_000;

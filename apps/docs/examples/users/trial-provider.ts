@@ -20,7 +20,7 @@ export async function startProvider(options: TrialOptions): Promise<LoginOptions
   const { port, origin, secret, hasAccount } = options;
   const [issuer, clientId] = [`http://127.0.0.1:${port}`, "notes"];
   const provider = new Provider(issuer, {
-    clients: [{ client_id: clientId, client_secret: secret, redirect_uris: [`${origin}/`] }],
+    clients: [{ client_id: clientId, client_secret: secret, redirect_uris: [new URL("/", origin).href] }],
     jwks: { keys: [generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ format: "jwk" })] },
     cookies: { keys: [randomBytes(32)] },
     features: { devInteractions: { enabled: false } },
