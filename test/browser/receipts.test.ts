@@ -5,7 +5,7 @@
  */
 import { createContext, runInContext } from "node:vm";
 import { connect, encodeReceipt, type FailedCheck } from "@narses/client";
-import { toHex, type Receipt } from "@narses/core";
+import { toHex, type BundleReceipt } from "@narses/core";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { InProcess } from "../../packages/runtime/test/support/cluster-in-process.ts";
@@ -36,7 +36,7 @@ if (chromium === undefined)
 
 let bundle: BrowserBundle;
 let tools: TestCluster;
-let receipt: Receipt;
+let receipt: BundleReceipt;
 let browser: Browser | undefined;
 
 const flip = (bytes: Uint8Array, at: number): Uint8Array => {
@@ -47,7 +47,7 @@ const flip = (bytes: Uint8Array, at: number): Uint8Array => {
 
 /** Forgeries that an attacker could present, each with the check that must catch it. */
 const FORGERIES: Readonly<
-  Record<string, { readonly check: FailedCheck; readonly forge: (honest: Receipt) => Receipt }>
+  Record<string, { readonly check: FailedCheck; readonly forge: (honest: BundleReceipt) => BundleReceipt }>
 > = {
   "another result": { check: "result-path", forge: (r) => ({ ...r, results: [flip(r.results[0] as Uint8Array, -1)] }) },
   "another operation": { check: "client-signature", forge: (r) => ({ ...r, bundle: flip(r.bundle, -66) }) },
@@ -66,7 +66,7 @@ const FORGERIES: Readonly<
   "too few replicas": { check: "outcome-count", forge: (r) => ({ ...r, outcomes: r.outcomes.slice(1) }) },
   "one replica twice": {
     check: "outcome-replica",
-    forge: (r) => ({ ...r, outcomes: [r.outcomes[0], r.outcomes[0]] as Receipt["outcomes"] }),
+    forge: (r) => ({ ...r, outcomes: [r.outcomes[0], r.outcomes[0]] as BundleReceipt["outcomes"] }),
   },
   "a replica's signature off by a bit": {
     check: "outcome-signature",
@@ -87,7 +87,7 @@ beforeAll(async () => {
     key: clientKey("auditor"),
     transport: cluster.network.client(),
   });
-  ({ receipt } = await client.submit({ add: 42 }));
+  receipt = (await client.submit({ add: 42 })).receipt as BundleReceipt;
   await client.close();
   await cluster.stop();
   if (chromium !== undefined) browser = await launchChromium(chromium);

@@ -94,7 +94,7 @@ async function pay(client: Client): Promise<void> {
       return settled.value.receipt;
     },
   );
-  payments = stored(many[0] as Receipt, { p1: 0, p2: 1, p3: 2 });
+  payments = many.map((each, i) => stored(each, { [`p${i + 1}`]: i })).join("\n");
   const { account, proof } = await provenAlice(client);
   holdings = account.holdings;
   balance = JSON.stringify({
@@ -209,7 +209,7 @@ describe("the page's verdicts", () => {
     expect(readDropped("x", clusterText)).toMatchObject({ kind: "cluster" });
     expect(readDropped("x", `${single}\n\n${payments}\n`)).toMatchObject({
       kind: "receipts",
-      lines: [{ line: 1 }, { line: 3 }],
+      lines: [{ line: 1 }, { line: 3 }, { line: 4 }, { line: 5 }],
     });
     for (const text of [
       "",

@@ -90,7 +90,7 @@ export const DENIALS: readonly Claim[] = [
     "Forge a result for `connectGateway`",
     [
       "packages/client/src/verify/receipt",
-      "merkleVerify(leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))",
+      "merkleVerify(content.leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))",
       "true",
     ],
     "test/liar/readers.long",

@@ -1,5 +1,5 @@
 /** The forgeries that a founder can make with its one key, which was a whole quorum in epoch 0. */
-import type { Epochs, Membership } from "@narses/client";
+import { bundleDigestOf, type Epochs, type Membership } from "@narses/client";
 import { digest, replicaId, seqNum, toHex, type BlockHeader, type Digest, type SigningKey } from "@narses/core";
 import { hasher, merkleRoot } from "@narses/crypto";
 import { blockHash, resultLeaf, resultLeaves } from "@narses/wire";
@@ -40,7 +40,7 @@ export class Forger {
     const { codec } = this.epochs.in(bytes);
     const block = codec.decodeBlock(bytes);
     const results = block.results.map((own) => own.map(falsified));
-    const resultRoot = digest(toHex(merkleRoot(resultLeaves(hasher, block.batch, results))));
+    const resultRoot = digest(toHex(merkleRoot(resultLeaves(hasher, { ...block, results }, true))));
     return codec.encodeBlock({ ...block, results, header: { ...block.header, resultRoot } });
   }
 
@@ -62,9 +62,8 @@ export class Forger {
 
   receipt(bytes: Uint8Array, signers: Membership): Uint8Array {
     const truth = this.epochs.in(bytes).codec.decodeReceipt(bytes);
-    const bundle = truth.ok ? signers.codec.decodeExecutedBundle(truth.value.bundle) : undefined;
-    if (!truth.ok || bundle?.ok !== true) throw new TypeError("the forger needs a true receipt");
-    const { outcome, ...rest } = this.outcome(signers, bundle.value.digest, truth.value);
+    if (!truth.ok || "excerpt" in truth.value) throw new TypeError("the forger needs a true receipt of a bundle");
+    const { outcome, ...rest } = this.outcome(signers, bundleDigestOf(truth.value), truth.value);
     return signers.codec.encodeReceipt({ ...truth.value, ...rest, outcomes: [outcome] });
   }
 }

@@ -135,7 +135,7 @@ export const RULE_MUTANTS: Readonly<Record<string, ChosenMutant>> = {
 
   R2: ["operation", 'kind === "query"', "false"],
   R3: ["forward", "r.config.parameters.fastReads && n(r) > 1", "false"],
-  R4: ["receipt", "merkleVerify(leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))", "true"],
+  R4: ["receipt", "merkleVerify(content.leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))", "true"],
   R5: ["check-link", "before.quorums.strong", "before.quorums.weak"],
   R6: ["fast-read", "halt !== undefined", "false"],
   R7: ["state-receipt", "checkCheckpointSigners(decoded.value, membership)", "({ seq: header.seq })"],

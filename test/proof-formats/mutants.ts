@@ -46,6 +46,7 @@ const stateFile = editIn("cli/src/receipts/state-file");
 const verifyReceipt = editIn("cli/src/commands/verify-receipt");
 const verifyChain = editIn("cli/src/commands/verify-chain");
 
+const ANY_KIND = bundle("KINDS[(kind & ~FLAGS) - 1]", '"apply"');
 const PARSE = "return «schema.safeParse(json)»";
 const MATCHES = "isDeepStrictEqual(JSON.parse(toJson(said)), JSON.parse(toJson(proven)))";
 const IS_SIGNED = "!isSignedBy(membership.codec, membership.keyOf(replica), ";
@@ -58,7 +59,7 @@ const EDITS: Readonly<Record<string, readonly ChosenMutant[]>> = {
   "G4-nested": [context("version !== PROTOCOL_VERSION")],
   "G4-state": [stateBytes("version !== RECEIPT_VERSION")],
   "G4-block": [editIn("wire/src/stored/stored")("found !== version")],
-  "G5-receipt": [receiptBytes("tag !== TAG.RECEIPT")],
+  "G5-receipt": [receiptBytes("!isExcerpt && tag !== TAG.RECEIPT")],
   "G5-checkpoint": [context("found !== tag")],
   "G5-state": [stateBytes("tag !== wanted")],
   "G5-block": [editIn("wire/src/stored/block")("tag !== TAG.BLOCK")],
@@ -136,7 +137,7 @@ const EDITS: Readonly<Record<string, readonly ChosenMutant[]>> = {
     editIn("wire/src/binary/envelope")("envelope.length < bytesMin"),
   ],
   U5: [bundle("ridFirst > ridFirstMax(count)")],
-  U6: [bundle("plain < 1 || plain > KINDS.length")],
+  U6: [bundle("plain < 1 || plain > KINDS.length"), ANY_KIND],
   U7: [shared('cluster.clients === "listed"')],
   U8: [shared("isSignedBy(codec, key, bundle.bytes)", "true")],
 
@@ -174,6 +175,12 @@ const EDITS: Readonly<Record<string, readonly ChosenMutant[]>> = {
   R3: [receiptBytes("bundle.operationCount !== results.length")],
   "R4-other": [merkle("bytesEqual(node, root)", "true")],
   "R4-spare": [merkle("used === path.length", "true")],
+  X1: [receipt("!isItemised(membership, header.seq)")],
+  "X3-id-0": [receiptBytes("ridFirst === 0")],
+  "X3-last": [receiptBytes("ridFirst > ridFirstMax(operationCount)")],
+  X4: [ANY_KIND],
+  X5: [receiptBytes("result.length > RESULT_BYTES_MAX")],
+  X6: [editIn("wire/src/client/operation-tree")("!bytesEqual(group.subarray(at, at + DIGEST_BYTES), node)")],
   S1: [stateBytes('key === ""')],
 
   Q1: [range("membership.cluster.parameters.orderedKeys !== true")],
@@ -264,8 +271,8 @@ const EDITS: Readonly<Record<string, readonly ChosenMutant[]>> = {
   "F3-type": [receiptFile("type !== RECEIPT_TYPE")],
   "F3-version": [receiptFile("version !== 1")],
   F4: [receiptFile("!isBase64(receipt)")],
-  F5: [receiptFile("Number.isSafeInteger(index)", "true")],
-  F6: [verifyReceipt("all[operation]", "all[operation] ?? all[0]")],
+  F5: [receiptFile("Number.isSafeInteger(index)", "true"), verifyReceipt("all.get(«operation»)", "Number(operation)")],
+  F6: [verifyReceipt("all.get(operation)", "all.get(operation) ?? all.values().next().value")],
   F7: [verifyReceipt('if ( «verified.kind === "query"» ||')],
   F8: [verifyReceipt('answer["seq"] ?? seq', "seq")],
   F9: [verifyReceipt(MATCHES, "true")],

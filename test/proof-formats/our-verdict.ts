@@ -2,13 +2,7 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { addVerifyCommands, EXIT, failureOf, readReceiptFile, runProgram, toJson } from "@narses/cli";
-import {
-  Epochs,
-  verifyRangeReceipt,
-  verifyReceiptBundle,
-  verifyReceiptBytes,
-  verifyStateReceipt,
-} from "@narses/client";
+import { Epochs, verifyRangeReceipt, bundleVerifier, verifyReceiptBytes, verifyStateReceipt } from "@narses/client";
 import { digest, NarsesError, type ClusterConfig } from "@narses/core";
 import { backends, type Backend } from "@narses/crypto";
 import { loadCluster } from "@narses/host";
@@ -77,8 +71,8 @@ function documentFacts(file: string, cluster: ClusterConfig): unknown {
   let cutOff: true | undefined;
   const documents = readReceiptFile(file, () => void (cutOff = true)).map(({ line, bytes, payments }) => {
     if (payments === undefined) return { line, receipt: verifyReceiptBytes(bytes, cluster) };
-    const all = verifyReceiptBundle(bytes, cluster);
-    return { line, payments: Object.fromEntries(Object.entries(payments).map(([id, at]) => [id, all[at]])) };
+    const all = bundleVerifier(cluster)(bytes).all();
+    return { line, payments: Object.fromEntries(Object.entries(payments).map(([id, at]) => [id, all.get(at)])) };
   });
   return { documents, cutOff };
 }

@@ -16,12 +16,13 @@ const NOT_ISOLATED = [
   "F11 the document has no proof in base64",
   "F2 the document is not an object",
   "F5 the payments are not positions of operations",
-  "F6 a payment is not in the bundle",
+  "F6 the receipt does not show a payment",
   "G1 a value is cut off",
   "G1 the {self.name} is cut off",
   "L1 the state has no record of the next epoch",
   "R2 the operation index has no result",
   "W2 the cluster has no replica {sender}",
+  "X2 the operation index is not in the bundle",
 ];
 
 describe.runIf(HAS_PYTHON)("the reference verifier", () => {

@@ -128,7 +128,7 @@ export function proveReceiptOf(
 
 function bundleIn(receipt: Uint8Array, cluster: ClusterConfig): Uint8Array {
   const decoded = epochsOf(cluster).in(receipt).codec.decodeReceipt(receipt);
-  return decoded.ok ? decoded.value.bundle : new Uint8Array();
+  return decoded.ok && "bundle" in decoded.value ? decoded.value.bundle : new Uint8Array();
 }
 
 /**

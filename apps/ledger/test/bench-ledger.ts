@@ -24,6 +24,7 @@ export const hasher: Hasher = {
     for (const part of parts) hash.update(part);
     return hash.digest();
   },
+  shake256: (message, outputLength) => createHash("shake256", { outputLength }).update(message).digest(),
 };
 
 /** Only a name that begins with "new" has a private key, because a key that a manager adds must sign. */

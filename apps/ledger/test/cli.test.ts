@@ -294,18 +294,27 @@ describe("the cluster", () => {
 
   it("fails a replay at the first block whose rules or state root differ", expectOtherRulesToShow);
 
-  it("proves the latest payment, unless the user asks for a stale read", async () => {
-    const proven = async (id: string, file: string, ...flags: string[]): Promise<Record<string, unknown>> => {
-      await ledger("account", "show", id, "--prove", path(file), ...flags);
+  it("proves the latest payment, and shows no other account", async () => {
+    const proven = async (id: string, file: string): Promise<Record<string, unknown>> => {
+      await ledger("account", "show", id, "--prove", path(file));
       return (await ledger("verify", "state", path(file))).json();
     };
     await ledger("account", "create", "carol");
-    // A new checkpoint now keeps the payment below from ending an interval by chance.
     expect(await proven("nobody", "nobody.proof")).toMatchObject({ present: false });
     expect((await ledger("transfer", "alice", "carol", "1.00", "EUR")).exit).toBe(0);
 
-    expect(await proven("carol", "stale.proof", "--consistency", "stale")).not.toHaveProperty("value.balances.EUR");
-    expect(await proven("carol", "latest.proof")).toHaveProperty("value.balances.EUR", "100");
+    const stale = await ledger("account", "show", "carol", "--prove", path("stale.proof"), "--consistency", "stale");
+    expect(stale.exit).toBe(2);
+    expect(await proven("carol", "latest.proof")).toMatchObject({
+      present: true,
+      value: { id: "carol", holdings: [{ asset: "EUR", balance: "1.00" }] },
+    });
+    expect((await ledger("verify", "receipt", path("latest.proof"))).json()).toMatchObject({
+      kind: "query",
+      operation: { type: "account", id: "carol" },
+    });
+    const payment = await ledger("verify", "state", path("k1.receipt"));
+    expect([payment.exit, payment.error()["code"]]).toEqual([6, "RECEIPT_FILE"]);
   });
 
   it("stops cleanly, and its chain verifies from the disk alone", async () => {

@@ -1,5 +1,5 @@
 /** Verifies a receipt line and builds the verdicts that the page shows. This file does not touch the DOM. */
-import { verifyReceiptBundle } from "@narses/client";
+import { bundleVerifier } from "@narses/client";
 import { toHex, verifyReceiptBytes, verifyStateReceipt, type ClusterConfig, type VerifiedReceipt } from "narses/client";
 import { replayedFrom } from "../src/receipts/replay.ts";
 import type { ReceiptLine } from "./documents.ts";
@@ -93,19 +93,21 @@ function invalid(error: unknown, title: string, from: string): Verdict {
   return { is: "invalid", title, from, rows };
 }
 
-/**
- * Verifies the receipts of an import. Their shared proof is checked once, and each operation must match the payment id
- * under which it is filed.
- */
+/** A file has a line for each payment, so the cluster file is checked only once. */
+const verifiers = new WeakMap<ClusterConfig, ReturnType<typeof bundleVerifier>>();
+
+/** Verifies one line of an import's receipts. Each operation must match the payment id under which it is filed. */
 function judgePayments(
   line: ReceiptLine,
   payments: Readonly<Record<string, number>>,
   cluster: ClusterConfig,
   from: string,
 ): readonly Verdict[] {
-  const all = verifyReceiptBundle(line.bytes, cluster);
+  const verify = verifiers.get(cluster) ?? bundleVerifier(cluster);
+  verifiers.set(cluster, verify);
+  const all = verify(line.bytes).all();
   return Object.entries(payments).map(([id, index]) => {
-    const receipt = all[index];
+    const receipt = all.get(index);
     const { idempotencyKey } = (receipt?.operation ?? {}) as { idempotencyKey?: unknown };
     if (receipt === undefined || typeof idempotencyKey !== "string" || !idempotencyKey.endsWith(`:${id}`)) {
       return invalid(

@@ -53,7 +53,6 @@ export {
   type ReceiptWriter,
   type StoredReceipt,
 } from "./receipts/receipt-file.ts";
-export { readStateReceipt, saveStateReceipt } from "./receipts/state-file.ts";
 export { registerCluster } from "./change/register.ts";
 export { registerArchive } from "./commands/archive.ts";
 export { registerRecover } from "./commands/recover.ts";

@@ -35,6 +35,7 @@ import { Submissions } from "./submit/submissions.ts";
 import { checkHistory, checkPosition, historyOf } from "./events/position.ts";
 import { RejectionCounter } from "./connection/rejections.ts";
 import { chooseSession, parseSessionAnswer, randomPart } from "./sessions/session-choice.ts";
+import { narrowed } from "./verify/excerpts.ts";
 import { ATTEST_CALL, fetchReceipt, type ReceiptPlace } from "./reads/fetch-receipt.ts";
 import { verifyInEpochs, type VerifiedReceipt } from "./verify/receipt.ts";
 import { refusalIn, type AppRefusal } from "./submit/result.ts";
@@ -81,7 +82,7 @@ export class ConnectedClient implements AppClient {
     this.#submissions = new Submissions({
       epochs,
       options,
-      firstResults: new FirstResults(epochs, this.publicKey, (place) => this.receipt(place)),
+      firstResults: new FirstResults(epochs, this.publicKey, (place) => this.#bundleReceipt(place)),
       session: () => this.#openSession(),
       onWritten: (seq) => this.#reads.onWritten(seq),
     });
@@ -234,6 +235,10 @@ export class ConnectedClient implements AppClient {
   }
 
   async receipt(place: ReceiptPlace): Promise<Receipt> {
+    return narrowed(await this.#bundleReceipt(place), this.epochs.current);
+  }
+
+  async #bundleReceipt(place: ReceiptPlace): Promise<Receipt> {
     if (this.#closed !== undefined) throw this.#closed;
     if ("index" in place) checkHistory(this.epochs, place);
     const { timers, timeouts } = this.#options;

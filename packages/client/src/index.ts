@@ -28,7 +28,8 @@ export { systemTimers, type Timers } from "./support/timers.ts";
 export {
   encodeReceipt,
   verifyReceipt,
-  verifyReceiptBundle,
+  bundleVerifier,
+  type VerifiedBundle,
   verifyReceiptBytes,
   verifyUnconfirmedReceipt,
   type VerifiedReceipt,
@@ -171,3 +172,4 @@ export { SOCKET_PATH, SOCKET_STREAMS_MAX } from "./gateway/socket.ts";
 export { LiveAnswers, outcomeOf } from "./live/live-answers.ts";
 export { isKeyProof } from "./gateway/key-proof.ts";
 export { bareProofIn, documentsIn } from "./verify/proof-forms.ts";
+export { bundleDigestOf } from "./verify/excerpts.ts";

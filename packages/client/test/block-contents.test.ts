@@ -19,7 +19,7 @@ const RESULT = encodeResult({ status: "ok", value: "forged" });
 
 /** Returns the block with other results and their root. Its commit certificate covers neither. */
 function withResults(results: Block["results"]): Block {
-  const resultRoot = digest(toHex(merkleRoot(resultLeaves(hasher, block.batch, results))));
+  const resultRoot = digest(toHex(merkleRoot(resultLeaves(hasher, { ...block, results }, false))));
   return { ...block, results, header: { ...block.header, resultRoot } };
 }
 

@@ -8,7 +8,7 @@ import {
   seqNum,
   toHex,
   type Outcome,
-  type Receipt,
+  type BundleReceipt,
   type Signed,
 } from "@narses/core";
 import { encodeResult } from "@narses/wire";
@@ -20,12 +20,12 @@ import { turn } from "./support/fake-timers.ts";
 import { open } from "./support/open.ts";
 
 let cluster: FakeCluster;
-let receipt: Receipt;
+let receipt: BundleReceipt;
 let bytes: Uint8Array;
 
-/** Makes a receipt for the second of three operations, in the second of three bundles of a block. */
+/** Makes a receipt with a whole bundle: for the second of three operations, in the second of three bundles. */
 beforeAll(async () => {
-  const opened = await open();
+  const opened = await open({ parameters: { executionVersion: 2 } });
   cluster = opened.cluster;
   cluster.holding = true;
   const answers = [];
@@ -36,7 +36,7 @@ beforeAll(async () => {
   cluster.release(true);
   const submitted = (await Promise.all(answers))[2];
   assert(submitted !== undefined, "no answer");
-  ({ receipt } = submitted);
+  receipt = submitted.receipt as BundleReceipt;
   bytes = encodeReceipt(receipt, cluster.config);
 });
 
@@ -86,15 +86,15 @@ describe("a receipt", () => {
 });
 
 describe("a tampered receipt is refused:", () => {
-  const outcomes = (change: (outcome: Signed<Outcome>, i: number) => Signed<Outcome>): Partial<Receipt> => ({
+  const outcomes = (change: (outcome: Signed<Outcome>, i: number) => Signed<Outcome>): Partial<BundleReceipt> => ({
     outcomes: receipt.outcomes.map(change),
   });
-  const header = (change: Partial<Receipt["header"]>): Partial<Receipt> => ({
+  const header = (change: Partial<BundleReceipt["header"]>): Partial<BundleReceipt> => ({
     header: { ...receipt.header, ...change },
   });
   const other = digest("ab".repeat(32));
 
-  const cases: Readonly<Record<string, readonly [() => Partial<Receipt>, string]>> = {
+  const cases: Readonly<Record<string, readonly [() => Partial<BundleReceipt>, string]>> = {
     "header seq": [() => header({ seq: seqNum(2) }), "outcome-block"],
     "header parent": [() => header({ parent: other }), "outcome-block"],
     "header timestamp": [() => header({ timestampMs: 999 }), "outcome-block"],
@@ -253,7 +253,7 @@ describe("an operation that is not valid msgpack", () => {
     });
     own.order([bundle]);
     const reply = own.reply(replicaId(0), bundle);
-    const made: Receipt = {
+    const made: BundleReceipt = {
       ...reply,
       version: 1,
       outcomes: [0, 1].map((replica) => own.outcome(replica, reply.header)),

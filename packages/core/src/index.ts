@@ -264,7 +264,17 @@ export {
   type OperationTracer,
 } from "./ports/tracer.ts";
 export type { Evidence } from "./protocol/evidence.ts";
-export type { RangeReceipt, Receipt, SnapshotHead, StateProof, StateReceipt } from "./protocol/receipt.ts";
+export type {
+  BundleReceipt,
+  Excerpt,
+  ExcerptReceipt,
+  RangeReceipt,
+  Receipt,
+  ReceiptHead,
+  SnapshotHead,
+  StateProof,
+  StateReceipt,
+} from "./protocol/receipt.ts";
 export { copyInto, piece, pieceOf, withoutLargeSlab } from "./values/slab.ts";
 export { ENGINE_TITLES, isEngineName, traitsOf, type EngineName, type EngineTraits } from "./config/engines.ts";
 export { VERSION } from "./version.ts";

@@ -51,3 +51,6 @@ export function sha256(...parts: readonly Uint8Array[]): Uint8Array {
   }
   return fromBinary(hash("sha256", views[length] ?? scratch.subarray(0, length), "binary"));
 }
+
+export const shake256 = (message: Uint8Array, length: number): Uint8Array =>
+  new Uint8Array(hash("shake256", message, { outputEncoding: "buffer", outputLength: length }));

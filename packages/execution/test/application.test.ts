@@ -339,9 +339,7 @@ describe("timers", () => {
     const due = slot(1_100, "rings");
     expect(due.bundles[0]?.results.map(valueOf)).toEqual([[["t", 1_100, 3]]]);
     expect(due.block.results.at(-1)?.map(resultOf)).toEqual([{ status: "ok", value: 1, events: ["ring t"] }]);
-    expect(due.block.header.resultRoot).toBe(
-      digestOf(merkleRoot(resultLeaves(hasher, due.block.batch, due.block.results))),
-    );
+    expect(due.block.header.resultRoot).toBe(digestOf(merkleRoot(resultLeaves(hasher, due.block, true))));
     expect(run(9_000, "rings")).toEqual([[["t", 1_100, 3]]]);
     expect(nextTimer(state)).toBeUndefined();
   });

@@ -13,7 +13,7 @@ import {
   type View,
 } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
-import { blockHash, resultLeaf } from "@narses/wire";
+import { blockHash, itemised, resultLeaf } from "@narses/wire";
 import { describe, expect, test } from "vitest";
 import type { Input } from "../../runtime/src/base/port.ts";
 import { ClientConnections } from "../../runtime/src/replies/client-connections.ts";
@@ -424,9 +424,8 @@ describe("replies", () => {
         leafCount: 7,
         outcome: { body: { seq: 1, sender: 0, block: blockHash(hasher, reply.header) } },
       });
-      expect(
-        merkleVerify(resultLeaf(hasher, own.digest, reply.results), i, 7, reply.path, fromHex(reply.header.resultRoot)),
-      ).toBe(true);
+      const leaf = itemised(hasher, own, reply.results, true)?.leaf ?? resultLeaf(hasher, own.digest, reply.results);
+      expect(merkleVerify(leaf, i, 7, reply.path, fromHex(reply.header.resultRoot))).toBe(true);
     });
   });
 

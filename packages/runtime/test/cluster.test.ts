@@ -1,6 +1,6 @@
 import { fromHex, replicaId, type StateMachine } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
-import { blockHash, resultLeaf } from "@narses/wire";
+import { blockHash, itemised } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";
 import { systemClock } from "../src/base/ticker.ts";
 import { apply, query, testCluster } from "../../execution/test/support/cluster.ts";
@@ -38,7 +38,7 @@ describe("a cluster in one process", () => {
     expect(blockHash(hasher, reply.header)).toBe(block);
     expect(
       merkleVerify(
-        resultLeaf(hasher, bundle.digest, reply.results),
+        itemised(hasher, bundle, reply.results, true)?.leaf ?? new Uint8Array(),
         reply.leafIndex,
         reply.leafCount,
         reply.path,

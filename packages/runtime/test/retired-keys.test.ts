@@ -9,7 +9,7 @@ import {
   verifyEvidence,
   verifyRangeReceipt,
   verifyReceipt,
-  verifyReceiptBundle,
+  bundleVerifier,
   verifyReceiptBytes,
   verifySnapshotHead,
   verifyStateReceipt,
@@ -52,7 +52,7 @@ type Verify = (forger: Forger) => unknown;
 const RECEIPTS: Readonly<Record<string, Verify>> = {
   verifyReceipt: (forger) => verifyReceipt(forger.receipt(), file),
   verifyReceiptBytes: (forger) => verifyReceiptBytes(encodeReceipt(forger.receipt(), file), file),
-  verifyReceiptBundle: (forger) => verifyReceiptBundle(encodeReceipt(forger.receipt(), file), file),
+  bundleVerifier: (forger) => bundleVerifier(file)(encodeReceipt(forger.receipt(), file)).own(),
 };
 const STATES_AND_BLOCKS: Readonly<Record<string, Verify>> = {
   verifyStateReceipt: async (forger) => verifyStateReceipt((await forger.stateProofs()).state, file),

@@ -1,7 +1,7 @@
 /** Reads every page of the state in the given directory, and prints how many of its files this process has mapped. */
 import { promises, readFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
-import { sha256 } from "@narses/crypto";
+import { hasher } from "@narses/crypto";
 import { openStateAsStored, scrubPages } from "../src/index.ts";
 
 const [directory = ".", fault] = process.argv.slice(2);
@@ -14,7 +14,7 @@ if (fault === "no-hard-links") {
 process.on("warning", ({ code, message }: NodeJS.ErrnoException) => {
   if (code?.startsWith("NARSES_")) process.stdout.write(`${code}: ${message}\n`);
 });
-const state = await openStateAsStored({ directory, hasher: { sha256 }, mustExist: true });
+const state = await openStateAsStored({ directory, hasher, mustExist: true });
 for await (const _bytes of scrubPages(state));
 const mappings = readFileSync("/proc/self/maps", "utf8").split("\n");
 process.stdout.write(`${mappings.filter((line) => line.includes(directory)).length} mapped\n`);

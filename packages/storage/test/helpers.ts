@@ -5,14 +5,14 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { NarsesError, digest, seqNum, type Block, type Digest, type ErrorCode, type Hasher } from "@narses/core";
-import { sha256 } from "@narses/crypto";
+import { hasher as realHasher } from "@narses/crypto";
 import { expect, onTestFinished } from "vitest";
 import type { BlockCodec } from "../src/index.ts";
 import type { PageBackend } from "../src/state/backend.ts";
 import type { PageId } from "../src/split/names.ts";
 import { LevelBackend, openStateDatabase, withPageLog, type LevelBackendOptions } from "../src/state/level-backend.ts";
 
-export const hasher: Hasher = { sha256 };
+export const hasher: Hasher = realHasher;
 
 /** A fresh directory, removed after the test. */
 export function temporaryDirectory(): string {

@@ -1,14 +1,16 @@
 /** Bytes ↔ messages: fixed binary layouts, digests and signing inputs, msgpack payloads, strict validation. */
 export { createCodec, createPaxosCodec, createRaftCodec, type Codec } from "./codec.ts";
 export type { CodecOptions } from "./binary/context.ts";
-export type { BundleParts } from "./client/bundle.ts";
+export { operationOf, type BundleParts } from "./client/bundle.ts";
 export type { SignedParts } from "./binary/envelope.ts";
 export type { Decoded } from "./binary/malformed.ts";
 export { clusterId } from "./cluster-id.ts";
 export { canonicalJson } from "./binary/canonical-json.ts";
 export { clientIdOf } from "./client/client-id.ts";
 export { blockHash } from "./stored/block-header.ts";
-export { encodedResultLeaf, hasResultsOf, resultLeaf, resultLeaves } from "./client/results.ts";
+export { encodedResultLeaf, hasResultsOf, resultLeaf } from "./client/results.ts";
+export { itemised, resultLeaves, resultTreeOf } from "./stored/result-leaves.ts";
+export { excerptLeaf, type OperationTree } from "./client/operation-tree.ts";
 export { decodeOwnPayload, decodePart, decodePayload, encodePayload } from "./msgpack/payload.ts";
 export { PAYLOAD_LIMITS, type PayloadLimits } from "./msgpack/payload-rules.ts";
 export { APP_STATE_PREFIX } from "./stored/state-receipt.ts";

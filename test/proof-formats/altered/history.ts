@@ -2,6 +2,7 @@
 import { createPrivateKey, createPublicKey, type KeyObject } from "node:crypto";
 import { DEFAULT_PARAMETERS } from "@narses/core";
 import { Random } from "../../../packages/wire/test/support/mutate.ts";
+import { itemise, type Item } from "../itemised.ts";
 import { joined, Pen, sha256, unsigned } from "./pen.ts";
 import { packed, writeState, ZERO, type State } from "./state.ts";
 
@@ -57,6 +58,8 @@ export interface Block {
   readonly bundles: readonly Buffer[];
   readonly resultLists: readonly Buffer[];
   readonly resultLeaves: readonly Buffer[];
+  /** The operations of each bundle that has an itemised leaf. */
+  readonly itemised: readonly (readonly Item[] | undefined)[];
 }
 
 function writeResult(pen: Pen, { status, value, events, code, message, data }: Execution["result"]): Buffer {
@@ -76,6 +79,26 @@ function randomExecution(random: Random, rid: number): Execution {
     { status: "not-executed", code: "EXPIRED", message: "late" },
   ]);
   return { rid, kind: random.pick(["apply", "apply", "query"]), operation: { type: "add", amount: rid }, result };
+}
+
+/** Reads a table of lengths and what follows it, as far as an altered one allows. */
+function partsOf(bytes: Buffer, start: number, entryBytes: number): readonly Buffer[] {
+  const count = bytes.length < start + 2 ? 0 : bytes.readUInt16BE(start);
+  let at = start + 2 + entryBytes * count;
+  return Array.from({ length: at > bytes.length ? 0 : count }, (_, i) =>
+    bytes.subarray(at, (at += bytes.readUInt32BE(start + 2 + entryBytes * (i + 1) - 4))),
+  );
+}
+
+/** Returns undefined if the bundle has a plain leaf. */
+function itemsIn(bundle: Buffer, resultList: Buffer): readonly Item[] | undefined {
+  const results = partsOf(resultList, 0, 4);
+  const items = partsOf(bundle, 62, 5).map((payload, i) => ({
+    kind: bundle[64 + 5 * i] ?? 0,
+    payload,
+    result: results[i] ?? joined(),
+  }));
+  return items.length > 1 ? items : undefined;
 }
 
 export class History {
@@ -116,6 +139,11 @@ export class History {
     return block === undefined ? ZERO : hashOf(block.header);
   }
 
+  /** A history has excerpts in both epochs, in the second one, or in none. */
+  #itemises(epoch: number): boolean {
+    return epoch >= Math.floor((this.#seed % 5) / 2);
+  }
+
   #configuration(epoch: number, number = epoch): object {
     const replicas = this.keysOf(epoch).map(({ hex }, id) => ({
       id,
@@ -129,7 +157,12 @@ export class History {
       ...{ version: 1, name: "altered", epoch: number, signatureSuite: "ed25519-strict", replicas },
       ...(this.isPbft ? { f: 1 } : { f: 0, engine: this.#engine }),
       ...(this.#seed % 2 === 0 ? { clients: "open", clientKeys: [] } : { clients: "listed", clientKeys: [CLIENT.hex] }),
-      parameters: { ...DEFAULT_PARAMETERS, ...limits, orderedKeys: true },
+      parameters: {
+        ...DEFAULT_PARAMETERS,
+        ...limits,
+        orderedKeys: true,
+        ...(this.#itemises(epoch) && { executionVersion: 3 }),
+      },
     };
   }
 
@@ -172,7 +205,13 @@ export class History {
     const resultLists = pen.list(
       [...executions, ...timers].map((each) => pen.table(pen.list(each.map(({ result }) => writeResult(pen, result))))),
     );
-    const resultLeaves = resultLists.map((list, index) => joined(digests[index] ?? ZERO, sha256(list)));
+    const itemised = bundles.map((bundle, index) =>
+      this.#itemises(epochOf(seq)) ? itemsIn(bundle, resultLists[index] ?? joined()) : undefined,
+    );
+    const resultLeaves = resultLists.map((list, index) => {
+      const [bundle, items] = [bundles[index], itemised[index]];
+      return bundle && items ? itemise(bundle, items).leaf : joined(digests[index] ?? ZERO, sha256(list));
+    });
     const time = pen.unsigned(8, 1_000 * seq);
     const batch = seq === 0 ? joined() : joined(pen.prefix(17, epochOf(seq)), time, pen.table(bundles));
     const covered = [unsigned(4, epochOf(seq)), time, unsigned(2, bundles.length), ...digests];
@@ -184,7 +223,7 @@ export class History {
       batchDigest,
       ...[merkleRoot(digests), merkleRoot(resultLeaves), stateRoot].map((root) => pen.fixed(root)),
     );
-    return { header, batch, batchDigest, bundles, resultLists, resultLeaves };
+    return { header, batch, batchDigest, bundles, resultLists, resultLeaves, itemised };
   }
 
   #signedByReplica(pen: Pen, key: Key, ...pieces: readonly Buffer[]): Buffer {
@@ -192,13 +231,13 @@ export class History {
   }
 
   /** Writes the prefix, the header and the attestations of a receipt, a proof or a link. */
-  writeAttested(pen: Pen, tag: 97 | 99 | 100 | 101, epoch: number, header: Buffer): Buffer {
+  writeAttested(pen: Pen, tag: 97 | 99 | 100 | 101 | 102, epoch: number, header: Buffer): Buffer {
     const count = (this.isPbft ? 2 : 1) + (tag === 101 ? 1 : 0);
     const attestations = this.keysOf(epoch)
       .slice(0, count)
       .map((key, id) => {
         const fields = [pen.unsigned(2, id), pen.fixed(header.subarray(0, 8)), pen.fixed(hashOf(header))];
-        return this.#signedByReplica(pen, key, pen.prefix(tag === 97 ? 6 : 3, epoch), ...fields);
+        return this.#signedByReplica(pen, key, pen.prefix(tag === 97 || tag === 102 ? 6 : 3, epoch), ...fields);
       });
     return joined(pen.prefix(tag, epoch), header, pen.counted(2, attestations));
   }

@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { crc32 } from "node:zlib";
 import type { Random } from "../../../packages/wire/test/support/mutate.ts";
+import { itemise, type Item } from "../itemised.ts";
 import type { Input } from "../vector.ts";
 import { EPOCH_END, epochOf, hashOf, LAST_BLOCK, merkleRoot, type History } from "./history.ts";
 import { joined, Pen, unsigned } from "./pen.ts";
@@ -36,24 +37,40 @@ function merklePath(leaves: readonly Buffer[], index: number): readonly Buffer[]
     : [...merklePath(right, index - split), merkleRoot(left)];
 }
 
+function writeExcerpt(pen: Pen, signed: Buffer, items: readonly Item[], index: number): Buffer {
+  const tree = itemise(signed, items);
+  const { kind, payload, result } = items[index] as Item;
+  return joined(
+    pen.fixed(tree.leaf.subarray(0, -32)),
+    pen.unsigned(2, index),
+    pen.fixed(tree.saltOf(index)),
+    pen.unsigned(1, kind),
+    ...[payload, result].map((bytes) => pen.sized(4, pen.bytes(Buffer.from(bytes)))),
+    ...pen.list(tree.groupsOf(index).map((group) => pen.fixed(group))),
+  );
+}
+
 function writeReceipt(history: History, pen: Pen, shape: Random, seq = 1 + shape.next(LAST_BLOCK)) {
   const bundles = history.executions[seq] ?? [];
   const leaf = shape.next(bundles.length);
   const executions = bundles[leaf] ?? [];
   const index = shape.next(executions.length);
   const block = history.writeBlock(pen, seq);
+  const signed = block.bundles[leaf] ?? joined();
+  const items = block.itemised[leaf];
+  const isExcerpt = shape.next(4) > 0 && items !== undefined;
   const bytes = joined(
-    history.writeAttested(pen, 97, shape.pick([epochOf(seq), 1]), block.header),
+    history.writeAttested(pen, isExcerpt ? 102 : 97, shape.pick([epochOf(seq), 1]), block.header),
     pen.unsigned(4, leaf),
     pen.unsigned(4, block.resultLeaves.length),
     pen.counted(1, merklePath(block.resultLeaves, leaf)),
-    pen.bytes(block.resultLists[leaf] ?? ""),
-    pen.unsigned(2, index),
-    pen.bytes(block.bundles[leaf] ?? ""),
+    isExcerpt
+      ? writeExcerpt(pen, signed, items, index % items.length)
+      : joined(pen.bytes(block.resultLists[leaf] ?? ""), pen.unsigned(2, index), pen.bytes(signed)),
   );
   const isTrue = (proves: unknown): boolean =>
     has(proves, blockFacts(seq, block.header)) && bundles.flat().some((execution) => has(proves, execution));
-  return { bytes, isTrue, seq, result: executions[index]?.result ?? {} };
+  return { bytes, isTrue, seq, index, result: executions[index]?.result ?? {} };
 }
 
 const receipt: Writer = (history, pen, shape) => {
@@ -63,15 +80,15 @@ const receipt: Writer = (history, pen, shape) => {
 
 const receiptFile: Writer = (history, pen, shape) => {
   const written = writeReceipt(history, pen, shape);
-  const { seq, result } = written;
+  const { seq, index, result } = written;
   const encoded = written.bytes.toString("base64");
   const plain = { type: "narses-receipt", version: 1, receipt: encoded };
   const answer =
     result["status"] === "ok"
       ? { result: result["value"], seq, receipt: encoded }
       : { error: { code: result["code"], seq, receipt: encoded } };
-  const isPayment = history.executions[seq]?.every(([first]) => first?.kind === "apply") === true;
-  const payments = isPayment ? { ...plain, payments: { P1: 0 } } : plain;
+  const isPayment = history.executions[seq]?.flat().every(({ kind }) => kind === "apply") === true;
+  const payments = isPayment ? { ...plain, payments: { P1: index } } : plain;
   const documents = shape.pick([[answer], [answer], [payments], [payments, answer]]);
   const bytes = joined(...documents.map((document) => pen.bytes(pen.json(document), "\n")));
   const isTrue = (proves: Facts): boolean =>

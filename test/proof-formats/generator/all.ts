@@ -4,6 +4,7 @@ import { archiveVectors } from "./archives.ts";
 import { chainVectors } from "./chains.ts";
 import { clusterVectors } from "./cluster-files.ts";
 import { epochVectors } from "./epoch-bounds.ts";
+import { excerptVectors } from "./excerpts.ts";
 import { fileVectors } from "./files.ts";
 import { rangeVectors } from "./range-proofs.ts";
 import { receiptVectors } from "./receipts.ts";
@@ -16,6 +17,7 @@ export const generateVectors = (): readonly Vector[] => [
   ...valueVectors(),
   ...clusterVectors(),
   ...receiptVectors(),
+  ...excerptVectors(),
   ...stateVectors(),
   ...rangeVectors(),
   ...chainVectors(),

@@ -23,6 +23,8 @@ export interface ReceiptFields extends Attesting {
   readonly bundle?: BundleFields;
   readonly results?: readonly Uint8Array[];
   readonly operation?: number;
+  /** Replaces the plain leaf. */
+  readonly leaf?: Buffer;
   /** The numbers of other leaves before and after the bundle's own. */
   readonly neighbours?: readonly [before: number, after: number];
   readonly leafIndex?: number;
@@ -41,7 +43,7 @@ export function receipt(by: Signers, given: ReceiptFields = {}): BuiltReceipt {
   const signed = bundle(by, given.bundle);
   const leaves = [
     ...Array<string>(before).fill("before"),
-    resultLeaf(H(signed), results),
+    given.leaf ?? resultLeaf(H(signed), results),
     ...Array<string>(after).fill("after"),
   ];
   const head = header({ resultRoot: merkleRoot(leaves), ...given.header });

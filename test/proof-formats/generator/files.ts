@@ -140,7 +140,7 @@ function stateFileVectors(): readonly Vector[] {
     accepted("state-file-of-bytes", stateFile(bytes), facts),
     accepted("state-file-of-base64", stateFile(base64), facts),
     refused("F10-too-large", stateFile(document().padEnd((32 << 20) + 1))),
-    refused("F11-type", stateFile(document({ type: "narses-receipt" }))),
+    refused("F11-type", stateFile(document({ type: "narses-proof" }))),
     refused("F11-version", stateFile(document({ version: 2 }))),
     refused("F11-not-base64", stateFile(document({ receipt: ` ${base64}` }))),
     refused("J2-in-state-file", stateFile(document({ note: nested(64) }))),

@@ -14,6 +14,7 @@ export const TAG = {
   state: 99,
   range: 100,
   link: 101,
+  excerpt: 102,
 } as const;
 
 export const prefix = (tag: number, epoch: number, version = 1): Buffer => cat(u8(version), u8(tag), u32(epoch));

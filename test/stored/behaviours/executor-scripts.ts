@@ -60,10 +60,12 @@ export const EXECUTOR_SCRIPTS: readonly Script[] = [
 ];
 
 export const STEP_SCRIPT: Script = {
-  rows: ["executor.chainsSteps"],
+  rows: ["executor.chainsSteps", "executor.itemisesResults"],
   run({ bundle, order, wait, cluster, clusterId }) {
     const step = withPredecessor(changeTo({ ...cluster, epoch: epoch(1) }), configDigestOf(cluster));
     const signed = testCluster().signingKeys.reduce((change, key) => signChange(clusterId, change, key), step);
+    const question = { kind: "query", payload: encodePayload(null) } as const;
+    order(bundle("bob", question, question));
     order(bundle("alice", { kind: "change", payload: encodePayload(signed) }));
     wait(1);
   },

@@ -49,7 +49,7 @@ ZERO = bytes(32)
 BYTE_ORDER_MARK = b"\xef\xbb\xbf"
 
 FRAME_TAG, CHECKPOINT_TAG, OUTCOME_TAG, BUNDLE_TAG, BATCH_TAG = 2, 3, 6, 16, 17
-BLOCK_TAG, RECEIPT_TAG, STATE_TAG, RANGE_TAG, LINK_TAG = 96, 97, 99, 100, 101
+BLOCK_TAG, RECEIPT_TAG, STATE_TAG, RANGE_TAG, LINK_TAG, EXCERPT_TAG = 96, 97, 99, 100, 101, 102
 
 
 class Refusal(Exception):
@@ -480,6 +480,10 @@ class Epoch:
         return (self.n + self.f) // 2 + 1
 
     @property
+    def itemises(self) -> bool:
+        return bool(self.parameters["executionVersion"] >= 3)
+
+    @property
     def frame_votes_max(self) -> int:
         return 32 if self.n <= 128 else 8
 
@@ -689,10 +693,11 @@ def read_attested_header(reader: Reader, cluster: Cluster, tag: int) -> Attested
     count = reader.u16()
     needed = epoch.quorum if tag == LINK_TAG else epoch.weak_quorum
     check("W1", count == needed, f"the {reader.name} has {count} attestations instead of {needed}")
+    is_receipt = tag in (RECEIPT_TAG, EXCERPT_TAG)
     signers: list[int] = []
     for _ in range(count):
         attestation = Reader(reader.take(112), "attestation")
-        attestation.prefix(OUTCOME_TAG if tag == RECEIPT_TAG else CHECKPOINT_TAG, [epoch])
+        attestation.prefix(OUTCOME_TAG if is_receipt else CHECKPOINT_TAG, [epoch])
         sender, seq, block_hash = attestation.u16(), attestation.u64(), attestation.hash()
         check("W2", sender < epoch.n, f"the cluster has no replica {sender}")
         check("W3", not signers or sender > signers[-1], "the senders of the attestations do not ascend")
@@ -702,7 +707,7 @@ def read_attested_header(reader: Reader, cluster: Cluster, tag: int) -> Attested
         is_genuine = cluster.replica_signed(attestation.data, epoch.keys[sender])
         check("W6", is_genuine, f"the signature of replica {sender} is not valid for this cluster")
         signers.append(sender)
-    if tag != RECEIPT_TAG and epoch.start:
+    if not is_receipt and epoch.start:
         check("E2", header.seq >= epoch.start.seq, "the checkpoints are for a block before their epoch")
     check_epoch_bounds(cluster, epoch, header)
     return AttestedHeader(epoch, header, signers)
@@ -748,17 +753,31 @@ KIND_FLAGS = 16 | 32
 
 
 @dataclass(frozen=True)
+class Operation:
+    # The kind includes its flags.
+    kind: int
+    payload: bytes
+
+    def hash(self, salt: bytes, result: bytes) -> bytes:
+        entry = bytes([self.kind]) + len(self.payload).to_bytes(4, "big")
+        return sha256(b"narses/operation\0", salt, entry, self.payload, result)
+
+    @property
+    def kind_name(self) -> str:
+        return KIND_NAMES.get(self.kind & ~KIND_FLAGS, "")
+
+    def value(self) -> Value:
+        has_idempotency_key = self.kind_name == "apply" and self.payload.startswith(b"\xc1") and len(self.payload) > 33
+        return json_form(decode_value(self.payload[33:] if has_idempotency_key else self.payload))
+
+
+@dataclass(frozen=True)
 class Bundle:
     digest: bytes
     public_key: bytes
     first_request_id: int
-    kinds: list[str]
-    payloads: list[bytes]
-
-    def operation(self, index: int) -> Value:
-        payload = self.payloads[index]
-        has_idempotency_key = self.kinds[index] == "apply" and payload.startswith(b"\xc1") and len(payload) > 33
-        return json_form(decode_value(payload[33:] if has_idempotency_key else payload))
+    operations: list[Operation]
+    signature: bytes
 
 
 def verify_bundle(cluster: Cluster, epoch: Epoch, data: bytes, bytes_max: int, operations_max: int) -> Bundle:
@@ -775,12 +794,12 @@ def verify_bundle(cluster: Cluster, epoch: Epoch, data: bytes, bytes_max: int, o
     table = [(reader.u8(), reader.u32()) for _ in range(count)]
     kinds = [kind - (table[0][0] & KIND_FLAGS) for kind, _ in table]
     check("U6", all(kind in KIND_NAMES for kind in kinds), "an operation has an unknown kind or other flags")
-    payloads = [reader.take(length) for _, length in table]
-    reader.take(64)
+    operations = [Operation(kind, reader.take(length)) for kind, length in table]
+    signature = reader.take(64)
     reader.end()
     check("U7", epoch.listed_clients is None or key in epoch.listed_clients, "the client is not listed")
     check("U8", cluster.client_signed(data, key), "the client's signature is not valid for this cluster")
-    return Bundle(sha256(data), key, first_id, [KIND_NAMES.get(kind, "") for kind in kinds], payloads)
+    return Bundle(sha256(data), key, first_id, operations, signature)
 
 
 @dataclass(frozen=True)
@@ -796,6 +815,22 @@ def read_result_list(reader: Reader) -> ResultList:
     check("T3", sum(lengths) <= 8 * MIB, "the results of a bundle have more than 8 MiB")
     results = [reader.take(length) for length in lengths]
     return ResultList(sha256(reader.data[start : reader.offset]), results)
+
+
+def itemised_leaf(digest: bytes, public_key: bytes, first_request_id: int, count: int, root: bytes) -> bytes:
+    return digest + public_key + first_request_id.to_bytes(8, "big") + count.to_bytes(2, "big") + root
+
+
+def result_leaf(epoch: Epoch, bundle: Bundle, result_list: ResultList) -> bytes:
+    count = len(bundle.operations)
+    if not epoch.itemises or count == 1:
+        return bundle.digest + result_list.digest
+    salts = hashlib.shake_256(b"narses/salts\0" + bundle.signature).digest(16 * count)
+    pairs = zip(bundle.operations, result_list.results, strict=False)
+    nodes = [operation.hash(salts[16 * i : 16 * i + 16], result) for i, (operation, result) in enumerate(pairs)]
+    while len(nodes) > 1:
+        nodes = [sha256(*group) for group in itertools.batched(nodes, 8, strict=False)]
+    return itemised_leaf(bundle.digest, bundle.public_key, bundle.first_request_id, count, b"".join(nodes))
 
 
 def decode_result(data: bytes) -> Facts:
@@ -934,40 +969,78 @@ def state_root(path: StatePath, bucket: int) -> bytes:
 @dataclass(frozen=True)
 class Receipt:
     attested: AttestedHeader
-    bundle: Bundle
-    results: list[bytes]
+    public_key: bytes
+    first_request_id: int
+    # The operations that the receipt shows and their results, by their position in the bundle.
+    shown: dict[int, tuple[Operation, bytes]]
     operation_index: int
+    is_excerpt: bool
 
     def facts(self, index: int) -> Facts:
         """Decode one operation of the bundle and its result, which can still refuse the receipt."""
+        operation, result = self.shown[index]
         return {
-            "operation": self.bundle.operation(index),
-            "result": decode_result(self.results[index]),
-            "kind": self.bundle.kinds[index],
-            "client": sha256(self.bundle.public_key).hex(),
-            "publicKey": self.bundle.public_key.hex(),
-            "rid": self.bundle.first_request_id + index,
+            "operation": operation.value(),
+            "result": decode_result(result),
+            "kind": operation.kind_name,
+            "client": sha256(self.public_key).hex(),
+            "publicKey": self.public_key.hex(),
+            "rid": self.first_request_id + index,
             **self.attested.facts(),
             "faults": "byzantine" if self.attested.epoch.is_pbft else "crash",
+            **({"isExcerpt": True} if self.is_excerpt else {}),
         }
 
 
 def read_receipt(cluster: Cluster, data: bytes) -> Receipt:
     reader = Reader(data, "receipt")
-    attested = read_attested_header(reader, cluster, RECEIPT_TAG)
+    is_excerpt = data[1:2] == bytes([EXCERPT_TAG])
+    attested = read_attested_header(reader, cluster, EXCERPT_TAG if is_excerpt else RECEIPT_TAG)
     leaf_index, leaf_count = reader.u32(), reader.u32()
     check("R1", leaf_count <= 65_536, "the leaf count is above 65,536")
     check("R1", leaf_index < leaf_count, "the leaf index is not less than the leaf count")
     path = reader.take(32 * reader.u8())
+    ordering = ordering_epoch(cluster, attested.epoch, attested.header)
+    if is_excerpt:
+        receipt, leaf = read_excerpt(reader, attested, ordering)
+    else:
+        receipt, leaf = read_whole_bundle(reader, cluster, attested, ordering)
+    root = root_of_path(leaf, leaf_index, leaf_count, path)
+    check("R4", root == attested.header.result_root, "the bundle and its results are not in the attested block")
+    return receipt
+
+
+def read_whole_bundle(
+    reader: Reader, cluster: Cluster, attested: AttestedHeader, ordering: Epoch
+) -> tuple[Receipt, bytes]:
     result_list = read_result_list(reader)
     index = reader.u16()
     check("R2", index < len(result_list.results), "the operation index has no result")
-    ordering = ordering_epoch(cluster, attested.epoch, attested.header)
     bundle = verify_bundle(cluster, ordering, reader.rest(), bytes_max=32 * MIB, operations_max=65_535)
-    check("R3", len(result_list.results) == len(bundle.payloads), "the counts of operations and results differ")
-    root = root_of_path(bundle.digest + result_list.digest, leaf_index, leaf_count, path)
-    check("R4", root == attested.header.result_root, "the bundle and its results are not in the attested block")
-    return Receipt(attested, bundle, result_list.results, index)
+    check("R3", len(result_list.results) == len(bundle.operations), "the counts of operations and results differ")
+    shown = dict(enumerate(zip(bundle.operations, result_list.results, strict=False)))
+    receipt = Receipt(attested, bundle.public_key, bundle.first_request_id, shown, index, is_excerpt=False)
+    return receipt, result_leaf(ordering, bundle, result_list)
+
+
+def read_excerpt(reader: Reader, attested: AttestedHeader, ordering: Epoch) -> tuple[Receipt, bytes]:
+    check("X1", ordering.itemises, "the epoch of the block has no excerpts")
+    digest, key, first_id, count, index = reader.hash(), reader.take(32), reader.u64(), reader.u16(), reader.u16()
+    check("X2", index < count, "the operation index is not in the bundle")
+    check("X3", 1 <= first_id <= 2**53 - count, "a request id is not from 1 to 2^53 - 1")
+    salt, kind = reader.take(16), reader.u8()
+    check("X4", kind & ~KIND_FLAGS in KIND_NAMES, "the operation has an unknown kind")
+    operation, result = Operation(kind, reader.take(reader.u32())), reader.take(reader.u32())
+    check("X5", len(result) <= MIB, "the result has more than 1 MiB")
+    node, position, width = operation.hash(salt, result), index, count
+    while width > 1:
+        position, place = divmod(position, 8)
+        group = reader.take(32 * min(8, width - 8 * position))
+        check("X6", group[32 * place : 32 * place + 32] == node, "the operation is not at its place in the bundle")
+        node, width = sha256(group), math.ceil(width / 8)
+    reader.end()
+    receipt = Receipt(attested, key, first_id, {index: (operation, result)}, index, is_excerpt=True)
+    return receipt, itemised_leaf(digest, key, first_id, count, node)
 
 
 def root_of_path(leaf: bytes, index: int, width: int, path: bytes) -> bytes:
@@ -1284,7 +1357,7 @@ def read_batch(reader: Reader, cluster: Cluster, epoch: Epoch, header: Header) -
         verify_bundle(cluster, epoch, reader.take(length), limits["bundleBytesMax"], limits["bundleOperationsMax"])
         for length in lengths
     ]
-    operations = sum(len(bundle.payloads) for bundle in bundles)
+    operations = sum(len(bundle.operations) for bundle in bundles)
     check("B2", operations <= limits["batchOperationsMax"], "the batch has too many operations")
     numbers = epoch.number.to_bytes(4, "big") + time.to_bytes(8, "big") + count.to_bytes(2, "big")
     digest = sha256(b"narses/batch\0", cluster.id, numbers, *(bundle.digest for bundle in bundles))
@@ -1309,7 +1382,7 @@ def check_later_block(block: Block, previous: Header | None) -> None:
     else:
         check("B8", header.time >= block.batch_time, "the block's time is before that of its batch")
 
-    operation_counts = [len(bundle.payloads) for bundle in block.bundles]
+    operation_counts = [len(bundle.operations) for bundle in block.bundles]
     result_counts = [len(each.results) for each in block.result_lists]
     timer_counts = result_counts[len(operation_counts) :]
     check("B9", result_counts[: len(operation_counts)] == operation_counts, "the results do not fit the bundles")
@@ -1318,8 +1391,8 @@ def check_later_block(block: Block, previous: Header | None) -> None:
 
     digests = [bundle.digest for bundle in block.bundles]
     check("B10", merkle_root(digests) == header.bundle_root, "the bundle root is wrong")
-    owners = itertools.chain(digests, itertools.repeat(ZERO))
-    leaves = [digest + each.digest for digest, each in zip(owners, block.result_lists, strict=False)]
+    leaves = [result_leaf(block.epoch, *pair) for pair in zip(block.bundles, block.result_lists, strict=False)]
+    leaves += [ZERO + timers.digest for timers in block.result_lists[len(block.bundles) :]]
     check("B11", merkle_root(leaves) == header.result_root, "the result root is wrong")
 
 
@@ -1347,7 +1420,7 @@ def verify_chain(
         unconfirmed.discard((header.seq, header.hash))
         totals["blocks"] += 1
         totals["bundles"] += len(last.bundles)
-        totals["operations"] += sum(len(bundle.payloads) for bundle in last.bundles)
+        totals["operations"] += sum(len(bundle.operations) for bundle in last.bundles)
     if last is None:
         raise Refusal("B5", "the chain has no block")
     check("A10", len(unconfirmed) == 0, "the chain lacks the block of a receipt")
@@ -1594,8 +1667,8 @@ def verify_document(cluster: Cluster, document: Document) -> Facts:
 
 
 def prove_payments(receipt: Receipt, payments: dict[str, int]) -> Facts:
-    operations = [receipt.facts(index) for index in range(len(receipt.results))]
-    check("F6", all(index < len(operations) for index in payments.values()), "a payment is not in the bundle")
+    operations = {index: receipt.facts(index) for index in receipt.shown}
+    check("F6", all(index in operations for index in payments.values()), "the receipt does not show a payment")
     named = {name: operations[index] for name, index in payments.items()}
     check("F7", all(facts["kind"] != "query" for facts in named.values()), "a payment is a query")
     return named
@@ -1767,6 +1840,8 @@ def proof_warnings(facts: Facts) -> list[str]:
     for _, statement in statements(facts):
         if len(statement.get("signers", [])) == 1:
             warnings.append("One replica has signed alone, so this is only that replica's word.")
+        if statement.get("isExcerpt"):
+            warnings.append("This excerpt lacks the client's signature. The replicas attest which key has signed.")
         if ended := statement.get("endedEpoch"):
             warnings.append(
                 f"Epoch {ended['epoch']} has ended. Anybody with {ended['keysToForge']} of its retired keys "

@@ -4,11 +4,11 @@
  */
 import { setImmediate as yieldToEventLoop, setTimeout as pause } from "node:timers/promises";
 import { isBlockUnavailable } from "@narses/mirror";
-import { codecOf, fetchBlocks, NarsesError, toHex, type Block, type Digest } from "narses";
+import { codecOf, fetchBlocks, NarsesError, type Block, type Digest } from "narses";
 import type { readArchive } from "@narses/admin";
 import { CommandError, EXIT, type Connection } from "@narses/cli";
-import { merkleRoot } from "@narses/crypto";
-import { resultLeaves } from "@narses/wire";
+import { merkleTree } from "@narses/crypto";
+import { resultTreeOf } from "@narses/wire";
 import { blockHash, hasher } from "narses/protocol";
 import { plainBlock, type LedgerBlock } from "./block.ts";
 
@@ -91,8 +91,7 @@ class Replicas {
 }
 
 /** Decoding has compared the batch with the header already. */
-export const hasItsResults = ({ header, batch, results }: Block): boolean =>
-  toHex(merkleRoot(resultLeaves(hasher, batch, results))) === header.resultRoot;
+export const hasItsResults = (block: Block): boolean => resultTreeOf(hasher, block, merkleTree) !== undefined;
 
 /** A verified block, with the hash that verifies the block before it. */
 export type ChainBlock = LedgerBlock & { readonly parent: Digest };

@@ -1,4 +1,4 @@
-/** Collects the receipts of an import. The payments of a bundle share one proof, which is written only once. */
+/** Collects the receipts of an import. If a receipt shows its whole bundle, the payments in it share one line. */
 import type { ClusterConfig, Receipt } from "narses";
 import { openReceiptFile } from "@narses/cli";
 
@@ -30,6 +30,7 @@ export function receiptCollector(file: string | undefined, cluster: ClusterConfi
   };
   return {
     add: (id, receipt) => {
+      if ("excerpt" in receipt) return writer.add(receipt, { [id]: receipt.operation });
       const open = bundles.get(receipt.bundle);
       // Rows of different payers may share an id, and one line can name only one of them.
       const isTaken = open !== undefined && Object.hasOwn(open.payments, id);

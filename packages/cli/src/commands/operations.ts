@@ -2,6 +2,7 @@
 import { Option, type Command } from "commander";
 import type { AppClient, Submitted } from "@narses/client";
 import { withConnection, type Connection } from "../connection.ts";
+import { usage } from "../failure.ts";
 import { inShell, parseJson } from "../json-argument.ts";
 import { addClusterOptions, examples, type ClientFlags } from "../options.ts";
 import { toJson } from "../output.ts";
@@ -16,6 +17,7 @@ interface SubmitFlags extends ClientFlags, AppFlags {
 
 interface QueryFlags extends ClientFlags, AppFlags {
   readonly consistency: "ordered" | "fast";
+  readonly receipt?: string;
 }
 
 /**
@@ -42,50 +44,70 @@ function submitOnce(
 async function submit(context: CommandContext, args: Args, flags: SubmitFlags, product: Product): Promise<undefined> {
   const { signal, output } = context;
   const operation = parseJson(argument(args, 0), "OPERATION", inShell);
-  const [{ requireNewFile }, { keepReceipt }, { clusterFileFor }] = await Promise.all([
-    import("../receipts/new-file.ts"),
-    import("../receipts/receipt-file.ts"),
-    import("../receipts/cluster-file-for.ts"),
-  ]);
-  const file = flags.receipt;
-  if (file !== undefined) requireNewFile(file);
+  if (flags.receipt !== undefined) (await import("../receipts/new-file.ts")).requireNewFile(flags.receipt);
   await withConnection(
     flags,
     { signal, note: output.note, app: await namedApp(product, flags) },
     async (connection) => {
-      const { result, seq, block, receipt } = await submitOnce(context, connection, operation, flags.idempotencyKey);
-      const latest = connection.epochs.file;
-      const lost = file === undefined ? undefined : keepReceipt(file, receipt, latest);
-      const isKept = file !== undefined && lost === undefined;
-      const cluster = isKept ? await clusterFileFor(file, latest, flags, output) : undefined;
-      const kept = isKept ? `\nreceipt in ${file}: ${product.name} verify receipt ${file} --cluster ${cluster}` : "";
-      const text = `${toJson(result ?? null)}   ${output.style("dim", `block ${seq}`)}${kept}`;
-      output.result({ result: result ?? null, block: seq, blockHash: block, ...(isKept && { receipt: file }) }, text);
-      if (lost !== undefined) throw lost;
+      const done = await submitOnce(context, connection, operation, flags.idempotencyKey);
+      const shown = { note: `block ${done.seq}`, fields: { blockHash: done.block } };
+      await printCertified(context, done, { flags, product, epochs: connection.epochs, ...shown });
     },
   );
   return undefined;
 }
 
-async function query(
-  { signal, output }: CommandContext,
-  args: Args,
-  flags: QueryFlags,
-  product: Product,
-): Promise<undefined> {
+interface Printing extends Pick<Connection, "epochs"> {
+  readonly flags: ClientFlags & { readonly receipt?: string };
+  readonly product: Product;
+  /** Follows the result in the text. */
+  readonly note: string;
+  /** Follow the result and its block in the JSON. */
+  readonly fields: object;
+}
+
+/** Prints a certified result, and saves its receipt if the user has asked for that. */
+async function printCertified(
+  { output }: CommandContext,
+  { result, seq, receipt }: Submitted,
+  { flags, product, epochs, note, fields }: Printing,
+): Promise<void> {
+  const [{ keepReceipt }, { clusterFileFor }] = await Promise.all([
+    import("../receipts/receipt-file.ts"),
+    import("../receipts/cluster-file-for.ts"),
+  ]);
+  const file = flags.receipt;
+  const latest = epochs.file;
+  const lost = file === undefined ? undefined : keepReceipt(file, receipt, latest);
+  const isKept = file !== undefined && lost === undefined;
+  const cluster = isKept ? await clusterFileFor(file, latest, flags, output) : undefined;
+  const kept = isKept ? `\nreceipt in ${file}: ${product.name} verify receipt ${file} --cluster ${cluster}` : "";
+  const text = `${toJson(result ?? null)}   ${output.style("dim", note)}${kept}`;
+  output.result({ result: result ?? null, block: seq, ...fields, ...(isKept && { receipt: file }) }, text);
+  if (lost !== undefined) throw lost;
+}
+
+async function query(context: CommandContext, args: Args, flags: QueryFlags, product: Product): Promise<undefined> {
+  const { signal, output } = context;
   const question = parseJson(argument(args, 0), "QUESTION", inShell);
+  if (flags.receipt !== undefined) {
+    if (flags.consistency === "fast") throw usage("a fast read has no receipt; omit --consistency", "receipt");
+    (await import("../receipts/new-file.ts")).requireNewFile(flags.receipt);
+  }
   await withConnection(
     flags,
     { signal, note: output.note, app: await namedApp(product, flags) },
-    async ({ client }) => {
+    async ({ client, epochs }) => {
       const answer = await client.query(question, { signal, consistency: flags.consistency });
       const { result, seq, consistency } = answer;
       const fallback = "fallback" in answer ? answer.fallback : undefined;
-      const why = fallback === undefined ? "" : ` (not fast: ${fallback})`;
-      const text = `${toJson(result ?? null)}   ${output.style("dim", `as of block ${seq}, ${consistency}${why}`)}`;
+      const note = `as of block ${seq}, ${consistency}${fallback === undefined ? "" : ` (not fast: ${fallback})`}`;
+      const fields = { consistency, ...(fallback !== undefined && { fallback }) };
+      if (answer.consistency === "ordered")
+        return printCertified(context, answer, { flags, product, epochs, note, fields });
       output.result(
-        { result: result ?? null, block: seq, consistency, ...(fallback !== undefined && { fallback }) },
-        text,
+        { result: result ?? null, block: seq, ...fields },
+        `${toJson(result ?? null)}   ${output.style("dim", note)}`,
       );
     },
   );
@@ -115,7 +137,10 @@ async function read(
     const cluster = file === undefined ? undefined : await clusterFileFor(file, epochs.file, flags, output);
     const { present, value, seq, timestampMs, signers } = proof;
     const kept =
-      file === undefined ? "" : `\nproof in ${file}: ${product.name} verify state ${file} --cluster ${cluster}`;
+      file === undefined
+        ? ""
+        : `\nproof in ${file}: ${product.name} verify state ${file} --cluster ${cluster}` +
+          "\nThat file also shows the other keys on this page of the state. For a third party, use `query --receipt`.";
     const age =
       `as of block ${seq} (${new Date(timestampMs).toISOString()}), ` +
       `proven by a checkpoint of replicas ${signers.join(", ")}`;
@@ -158,6 +183,7 @@ export function registerOperations(program: Command, runner: Runner, product: Pr
   const queryCommand = program
     .command("query <QUESTION>")
     .description("send a read-only query, as JSON; prints the state machine's answer")
+    .option("--receipt <FILE>", "save the receipt, which proves only this answer")
     .addOption(
       new Option("--consistency <WHICH>", "both are linearizable; fast needs a cluster with fastReads")
         .choices(["ordered", "fast"])

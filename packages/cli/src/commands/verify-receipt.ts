@@ -1,6 +1,6 @@
 /** `verify receipt`: one receipt, or all those of an import, against the cluster file alone. */
 import { isDeepStrictEqual } from "node:util";
-import { verifyReceiptBundle, verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
+import { bundleVerifier, type VerifiedBundle, type VerifiedReceipt, type VerifiedState } from "@narses/client";
 import { atOnce, NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
 import { EXIT, type Exit } from "../failure.ts";
 import { clusterPath, type ClientFlags } from "../options.ts";
@@ -27,6 +27,8 @@ export interface ReceiptVocabulary {
   readonly isFiledUnder?: (operation: unknown, id: string) => boolean;
   /** Returns the block that applied the operation, if this result only repeats the one from there. */
   readonly replayedFrom?: (result: unknown) => number | undefined;
+  /** Returns the entry of the state that the receipt of an ordered read proves. `verify state` then takes that receipt. */
+  readonly entryIn?: (receipt: VerifiedReceipt) => Pick<VerifiedState, "key" | "present" | "value"> | undefined;
 }
 
 /** A script reads the answer's own fields after this command has passed, so they must be the proven ones. */
@@ -40,25 +42,23 @@ function matching(verified: VerifiedReceipt, { answer, line }: StoredReceipt, fi
   throw new NarsesError("RECEIPT_INVALID", message, { line, check: "answer" });
 }
 
-/**
- * Verifies a stored receipt. For a bundle, it also checks that each operation matches the id under which it is filed.
- */
-function verifyStored(
+/** Returns the operations that a verified line proves. Each must match the id under which it is filed. */
+function operationsIn(
   stored: StoredReceipt,
-  cluster: ClusterConfig,
+  bundle: VerifiedBundle,
   file: string,
   vocabulary: ReceiptVocabulary,
 ): readonly VerifiedReceipt[] {
-  const { payments, bytes, line } = stored;
-  if (payments === undefined) return [matching(verifyReceiptBytes(bytes, cluster), stored, file)];
-  const all = verifyReceiptBundle(bytes, cluster);
+  const { payments, line } = stored;
+  if (payments === undefined) return [matching(bundle.own(), stored, file)];
+  const all = bundle.all();
   return Object.entries(payments).map(([id, operation]) => {
-    const verified = all[operation];
+    const verified = all.get(operation);
     const named = `${vocabulary.operation} ${id}`;
     if (verified === undefined)
       throw new NarsesError(
         "RECEIPT_INVALID",
-        `${file}:${line}: ${named} is filed as operation ${operation} of a bundle of ${all.length}`,
+        `${file}:${line}: ${named} is filed as operation ${operation}, which the receipt does not show`,
         { line, id },
       );
     if (
@@ -73,9 +73,6 @@ function verifyStored(
     return verified;
   });
 }
-
-/** A receipt ends with the client's signature, which tells its bundle from all others. */
-const bundleNameOf = ({ bytes }: StoredReceipt): string => Buffer.from(bytes.subarray(-64)).toString("base64");
 
 function earlierBlockOf({ kind, result }: VerifiedReceipt, vocabulary: ReceiptVocabulary): number | undefined {
   if (kind === "query" || result.status !== "ok") return undefined;
@@ -108,6 +105,7 @@ function receiptText(
     result.status === "ok"
       ? `${kind === "query" ? "answered" : "applied"}: ${JSON.stringify(result.value)}`
       : output.style("red", `${result.status}: ${result.code}: ${result.message}`);
+  const proof = receipt.isExcerpt === true ? ", as the replicas attest" : "";
   return fields([
     ["receipt", headingOf(receipt, output, vocabulary)],
     ...(kind === "query"
@@ -116,7 +114,7 @@ function receiptText(
           ["operation", JSON.stringify(operation)] as const,
         ])),
     ["result", outcome],
-    ["signed by", `client key ${Buffer.from(receipt.publicKey).toString("hex")}`],
+    ["signed by", `client key ${Buffer.from(receipt.publicKey).toString("hex")}${proof}`],
     ["block", `${receipt.seq} ${receipt.block}`],
     ["time", timeText(receipt.timestampMs)],
     ["attested by", attestationText(receipt, cluster)],
@@ -144,10 +142,13 @@ export async function receipt(
   let only: VerifiedReceipt | undefined;
   // A file can repeat a line, or name one operation under several ids. That proves no further operation.
   const counted = new Set<string>();
+  const digests = new Set<string>();
+  const verify = bundleVerifier(cluster);
   for (const entry of stored) {
-    const bundle = bundleNameOf(entry);
-    for (const verified of verifyStored(entry, cluster, file, vocabulary)) {
-      const place = `${verified.seq}/${bundle}/${verified.rid}`;
+    const bundle = verify(entry.bytes);
+    digests.add(bundle.digest);
+    for (const verified of operationsIn(entry, bundle, file, vocabulary)) {
+      const place = `${verified.seq}/${bundle.digest}/${verified.rid}`;
       if (counted.has(place)) continue;
       counted.add(place);
       blocks.add(verified.seq);
@@ -171,7 +172,7 @@ export async function receipt(
       receiptText(only, cluster, output, { ...vocabulary, approval }),
     );
   } else {
-    const bundles = new Set(stored.map(bundleNameOf)).size;
+    const bundles = digests.size;
     const attesters = traitsOf(cluster).faults === "byzantine" ? "f+1 replicas" : "one replica";
     const heading =
       refused === 0

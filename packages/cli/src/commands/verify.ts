@@ -68,6 +68,7 @@ export function addVerifyCommands(verify: Command, runner: Runner, options: Veri
     .description("verify the proof of an account or another key of the state; needs no network");
   runner.run(
     examples(addClusterOptions(stateCommand, offline), [`${name} verify state alice.proof --cluster cluster.json`]),
-    async (context, args, flags: ClientFlags) => (await import("./verify-proofs.ts")).state(context, args, flags),
+    async (context, args, flags: ClientFlags) =>
+      (await import("./verify-proofs.ts")).state(context, args, flags, options),
   );
 }

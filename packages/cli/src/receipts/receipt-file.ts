@@ -1,6 +1,6 @@
 /**
- * Reads and writes receipt files. A single receipt is a small JSON document. An import writes one JSON line per bundle,
- * because the payments of a bundle share their proof. Verification trusts only the `receipt` bytes, and the other
+ * Reads and writes receipt files. A single receipt is a small JSON document. An import writes one on each line.
+ * Verification trusts only the `receipt` bytes, and the other
  * fields help to find a receipt.
  */
 import { closeSync, fsyncSync, ftruncateSync, openSync, writeSync } from "node:fs";

@@ -1,6 +1,7 @@
 /** Reads and writes a state receipt as one small JSON document. Verification trusts only the `receipt` bytes. */
 import { bareProofIn, type StaleAnswer } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
+import { RECEIPT_TYPE } from "@narses/gateway";
 import { readInputFile } from "@narses/storage/input-file";
 import { CommandError, EXIT } from "../failure.ts";
 import { writeNewFile } from "./new-file.ts";
@@ -24,24 +25,25 @@ export function saveStateReceipt(file: string, { key, seq, receipt }: StaleAnswe
 
 /**
  * Returns the encoded proof from a file that `saveStateReceipt` wrote, or that holds only the proof's bytes or their
- * base64. Pass it to `verifyStateReceipt` to check it.
+ * base64. The file may also be the receipt file of an ordered read, which shows no other key.
  * @throws CommandError RECEIPT_FILE, or the error of the file system.
  */
-export function readStateReceipt(file: string): Uint8Array {
+export function readStateReceipt(file: string): { readonly bytes: Uint8Array; readonly isOfRead: boolean } {
   const unreadable = (problem: string): CommandError =>
     new CommandError("RECEIPT_FILE", EXIT.unverified, `${file}: ${problem}`, { field: "file", file });
   const bytes = readInputFile(file, STATE_FILE_BYTES_MAX, unreadable);
   const text = new TextDecoder().decode(bytes);
   const bare = bareProofIn(bytes, text);
-  if (bare !== undefined) return new Uint8Array(bare);
+  if (bare !== undefined) return { bytes: new Uint8Array(bare), isOfRead: false };
   let value: { type?: unknown; version?: unknown; receipt?: unknown };
   try {
     value = (parseProofJson(text) ?? {}) as typeof value;
   } catch (error) {
     throw unreadable(`${jsonProblem(error)}; the file is damaged or is not a state proof`);
   }
-  if (value.type !== TYPE || value.version !== 1 || typeof value.receipt !== "string")
+  const isOfRead = value.type === RECEIPT_TYPE;
+  if ((!isOfRead && value.type !== TYPE) || value.version !== 1 || typeof value.receipt !== "string")
     throw unreadable(`is not a state proof: it needs "type": "${TYPE}", "version": 1 and "receipt"`);
   if (!isBase64(value.receipt)) throw unreadable('"receipt" is not base64');
-  return new Uint8Array(Buffer.from(value.receipt, "base64"));
+  return { bytes: new Uint8Array(Buffer.from(value.receipt, "base64")), isOfRead };
 }

@@ -32,6 +32,7 @@ import type { Submitted } from "../submit/unit.ts";
 import { Signal } from "../support/signal.ts";
 import { systemTimers } from "../support/timers.ts";
 import { verifyInEpochs, type VerifiedReceipt } from "../verify/receipt.ts";
+import { resultIn } from "../verify/excerpts.ts";
 import { acceptReceipt } from "../verify/verifier.ts";
 import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
 import { isTimeout, isTransient } from "./attempt.ts";
@@ -304,7 +305,7 @@ class HttpClient implements GatewayClient {
       throw new NarsesError("IN_DOUBT", `${message} or may yet; submit it again only if it is idempotent`, data);
     }
     return new Promise((resolve, reject) =>
-      settleWithResult({ resolve, reject }, receipt.results[0] ?? bytes, { seq, block, receipt }, bundle.session),
+      settleWithResult({ resolve, reject }, resultIn(receipt), { seq, block, receipt }, bundle.session),
     );
   }
 }

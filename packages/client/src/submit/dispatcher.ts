@@ -10,8 +10,8 @@ import {
   verdict,
   view,
   type Bundle,
+  type BundleReceipt,
   type Digest,
-  type Receipt,
   type Rejection,
   type ReplicaId,
   type Reply,
@@ -44,6 +44,7 @@ import { settleWithResult } from "./result.ts";
 import { createTally, findQuorum, supersedes, type Quorum, type VerifiedOutcomes } from "./tally.ts";
 import { clip } from "../support/text.ts";
 import { presumedPrimary, presumedView, createViewHint, reportView } from "./view-hint.ts";
+import { receiptFor } from "../verify/excerpts.ts";
 import { BackupCopies } from "./backup-copies.ts";
 
 /**
@@ -63,10 +64,10 @@ export interface DispatcherOptions {
   readonly onDeferred?: (bundle: Bundle, submissions: readonly Submission[]) => void;
 }
 
-/** Builds the receipt for the operation at this index of a bundle, from the replies that agree on its results. */
-function receiptOf({ accepted, outcomes }: Quorum, bundle: Bundle, operation: number): Receipt {
+/** Builds what the receipts of a bundle share, from the replies that agree on its results. */
+function proofOf({ accepted, outcomes }: Quorum, bundle: Bundle): Omit<BundleReceipt, "operation"> {
   const { header, leafIndex, leafCount, path, results } = accepted.reply;
-  return { version: 1, header, outcomes, leafIndex, leafCount, path, bundle: bundle.bytes, results, operation };
+  return { version: 1, header, outcomes, leafIndex, leafCount, path, bundle: bundle.bytes, results };
 }
 
 export class Dispatcher {
@@ -210,7 +211,7 @@ export class Dispatcher {
     }
     const { tally, bundle } = flight;
     if (tally.excluded.has(from)) return undefined;
-    const checked = checkReply(from, reply, bundle, tally.votes.values());
+    const checked = checkReply(from, reply, { bundle, membership: this.#membership }, tally.votes.values());
     if (!checked.ok) {
       if (verdict(checked.rejection) === "misbehaviour") tally.excluded.add(from);
       return checked.rejection;
@@ -349,10 +350,11 @@ export class Dispatcher {
       while (refusalOfBundle(results[answered - 1]) === WORK_DEFERRED) answered--;
       if (answered < results.length) this.#onDeferred(flight.bundle, flight.submissions.slice(answered));
     }
+    const proof = proofOf(quorum, flight.bundle);
     for (const [operation, submission] of flight.submissions.slice(0, answered).entries()) {
       const bytes = results[operation];
       if (bytes === undefined) return; // Unreachable, because `checkReply` requires one result per operation.
-      const receipt = receiptOf(quorum, flight.bundle, operation);
+      const receipt = receiptFor(proof, quorum.accepted.tree, operation);
       settleWithResult(submission, bytes, { seq: header.seq, block, receipt }, flight.bundle.session);
     }
   }

@@ -13,11 +13,13 @@ import {
   type Receipt,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import { blockHash } from "@narses/wire";
+import { blockHash, operationOf } from "@narses/wire";
+import type { Membership } from "../cluster/membership.ts";
 import type { Epochs } from "../epochs/epochs.ts";
 import type { ResolvedOptions } from "../options.ts";
 import { untilAborted } from "../support/abort.ts";
 import type { Timers } from "../support/timers.ts";
+import { openBundle, receiptFor, resultIn } from "../verify/excerpts.ts";
 import { encodeOperation } from "./bundle-size.ts";
 import { refusalOfBundle } from "./reply.ts";
 import { settleWithResult } from "./result.ts";
@@ -70,13 +72,39 @@ function resultLost({ seq }: FirstUse, why: string): NarsesError {
   return new NarsesError("NOT_EXECUTED", message, { code: "ALREADY_EXECUTED", message, seq });
 }
 
+/** The operations that a fetched receipt shows. */
+interface Fetched {
+  readonly seq: number;
+  readonly publicKey: Uint8Array;
+  readonly shown: readonly {
+    readonly operation: Operation | undefined;
+    readonly result: Uint8Array | undefined;
+    readonly receipt: () => Receipt;
+  }[];
+}
+
+function fetchedIn(receipt: Receipt, membership: Membership): Fetched {
+  const { seq } = receipt.header;
+  if ("excerpt" in receipt) {
+    const { publicKey, kind, payload, result } = receipt.excerpt;
+    return { seq, publicKey, shown: [{ operation: operationOf(kind, payload), result, receipt: () => receipt }] };
+  }
+  const { bundle, tree } = openBundle(receipt, membership);
+  const shown = bundle.operations.map((operation, i) => ({
+    operation,
+    result: receipt.results[i],
+    receipt: () => receiptFor(receipt, tree, i),
+  }));
+  return { seq, publicKey: bundle.publicKey, shown };
+}
+
 export class FirstResults {
   readonly #epochs: Epochs;
   readonly #publicKey: Uint8Array;
   readonly #fetch: (place: FirstUse) => Promise<Receipt>;
-  /** Receipts are fetched one at a time. Each covers its whole bundle, so it often answers the next repeats too. */
+  /** Receipts are fetched one at a time. One from a replica covers its whole bundle, so it often answers the next repeats too. */
   #previous: Promise<unknown> = Promise.resolve();
-  #last: Receipt | undefined;
+  #last: Fetched | undefined;
 
   /** `fetch` must verify the receipt, but need not prove its position in the block. */
   constructor(epochs: Epochs, publicKey: Uint8Array, fetch: (place: FirstUse) => Promise<Receipt>) {
@@ -127,34 +155,33 @@ export class FirstResults {
     this.#previous = own.catch(() => undefined);
     const receipt = await untilAborted(own, signal);
     const certified = { seq: receipt.header.seq, block: blockHash(hasher, receipt.header), receipt };
-    const result = receipt.results[receipt.operation] as Uint8Array;
-    return new Promise((resolve, reject) => settleWithResult({ resolve, reject }, result, certified, 0));
+    return new Promise((resolve, reject) => settleWithResult({ resolve, reject }, resultIn(receipt), certified, 0));
   }
 
   async #receiptOf(place: FirstUse, idempotency: Uint8Array, signal: AbortSignal): Promise<Receipt> {
     signal.throwIfAborted();
     const known = this.#findInLast(place, idempotency);
     if (known !== undefined) return known;
-    this.#last = await this.#fetch(place).catch((error: unknown) => {
+    const receipt = await this.#fetch(place).catch((error: unknown) => {
       const isPruned = error instanceof NarsesError && (error.data["reason"] ?? error.data["code"]) === "BLOCKS_PRUNED";
       throw isPruned ? resultLost(place, "the block is pruned") : error;
     });
+    this.#last = fetchedIn(receipt, this.#epochs.current);
     const fetched = this.#findInLast(place, idempotency);
     if (fetched !== undefined) return fetched;
     throw new NarsesError("RECEIPT_INVALID", `the receipt from block ${place.seq} is about another operation`);
   }
 
   #findInLast({ seq }: FirstUse, idempotency: Uint8Array): Receipt | undefined {
-    const receipt = this.#last;
-    if (receipt?.header.seq !== seq) return undefined;
-    const bundle = this.#epochs.current.codec.decodeExecutedBundle(receipt.bundle);
-    if (!bundle.ok || !bytesEqual(bundle.value.publicKey, this.#publicKey)) return undefined;
-    const operation = bundle.value.operations.findIndex(
-      (one, index) =>
-        one.idempotency !== undefined &&
-        bytesEqual(withoutDate(one.idempotency), withoutDate(idempotency)) &&
-        [undefined, "ABANDONED"].includes(refusalOfBundle(receipt.results[index])),
-    );
-    return operation < 0 ? undefined : { ...receipt, operation };
+    const last = this.#last;
+    if (last?.seq !== seq || !bytesEqual(last.publicKey, this.#publicKey)) return undefined;
+    return last.shown
+      .find(
+        ({ operation, result }) =>
+          operation?.idempotency !== undefined &&
+          bytesEqual(withoutDate(operation.idempotency), withoutDate(idempotency)) &&
+          [undefined, "ABANDONED"].includes(refusalOfBundle(result)),
+      )
+      ?.receipt();
   }
 }

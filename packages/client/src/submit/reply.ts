@@ -12,7 +12,17 @@ import {
   type Reply,
 } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
-import { decodeResult, blockHash, encodedResultLeaf, resultLeaf, type Decoded } from "@narses/wire";
+import {
+  decodeResult,
+  blockHash,
+  encodedResultLeaf,
+  itemised,
+  resultLeaf,
+  type Decoded,
+  type OperationTree,
+} from "@narses/wire";
+import type { Membership } from "../cluster/membership.ts";
+import { isItemised } from "../verify/excerpts.ts";
 
 /**
  * A reply whose header, Merkle path and results match each other and the bundle. Replies with the same `replyKey`
@@ -24,6 +34,8 @@ import { decodeResult, blockHash, encodedResultLeaf, resultLeaf, type Decoded } 
 export interface CheckedReply {
   readonly reply: Reply;
   readonly replyKey: string;
+  /** The tree over the bundle's operations, unless the bundle has a plain leaf. */
+  readonly tree?: OperationTree | undefined;
 }
 
 const bad = (code: RejectionCode, detail: string): Decoded<never> => ({
@@ -71,8 +83,8 @@ const sameResults = (a: Reply, b: Reply): boolean =>
 export function checkReply(
   from: ReplicaId,
   reply: Reply,
-  bundle: Bundle,
-  checked: Iterable<CheckedReply> = [],
+  { bundle, membership }: { readonly bundle: Bundle; readonly membership: Membership },
+  checked: Iterable<CheckedReply>,
 ): Decoded<CheckedReply> {
   const { header, resultsBytes, leafIndex, leafCount } = reply;
   const outcome = reply.outcome.body;
@@ -84,19 +96,20 @@ export function checkReply(
   const block = hashOf(header);
   if (block !== outcome.block)
     return bad("DIGEST_MISMATCH", `header hashes to ${block}, outcome names ${outcome.block}`);
-  for (const other of checked)
-    if (hasSameContent(other.reply, reply)) return { ok: true, value: { reply, replyKey: other.replyKey } };
+  for (const other of checked) if (hasSameContent(other.reply, reply)) return { ok: true, value: { ...other, reply } };
   const { results } = reply;
   if (results.length !== bundle.operationCount)
     return bad("CERTIFICATE_INVALID", `${results.length} results for ${bundle.operationCount} operations`);
+  const tree = itemised(hasher, bundle, results, isItemised(membership, header.seq));
   const leaf =
-    resultsBytes === undefined
+    tree?.leaf ??
+    (resultsBytes === undefined
       ? resultLeaf(hasher, bundle.digest, results)
-      : encodedResultLeaf(hasher, bundle.digest, resultsBytes);
+      : encodedResultLeaf(hasher, bundle.digest, resultsBytes));
   if (!merkleVerify(leaf, leafIndex, leafCount, reply.path, fromHex(header.resultRoot))) {
     return bad("CERTIFICATE_INVALID", `results do not lead to the result root of block ${header.seq}`);
   }
-  return { ok: true, value: { reply, replyKey: `${block} ${leafIndex} ${toHex(leaf)}` } };
+  return { ok: true, value: { reply, replyKey: `${block} ${leafIndex} ${toHex(leaf)}`, tree } };
 }
 
 /**

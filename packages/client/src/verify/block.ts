@@ -8,6 +8,7 @@
 import {
   NULL_DIGEST,
   assert,
+  behavioursOf,
   digest,
   fromHex,
   toHex,
@@ -148,7 +149,8 @@ function checkContent({ header, batch, results }: Block, membership: Membership)
       "bundle-root",
       `its bundles hash to ${bundleRoot}, the header says ${header.bundleRoot}`,
     );
-  const resultRoot = toHex(merkleRoot(resultLeaves(hasher, batch, results)));
+  const { itemisesResults } = behavioursOf(membership.cluster.parameters);
+  const resultRoot = toHex(merkleRoot(resultLeaves(hasher, { batch, results }, itemisesResults)));
   if (resultRoot !== header.resultRoot)
     throw invalid(
       name(header),

@@ -26,8 +26,8 @@ export function checkOffline<Facts extends FromEpoch>(
   cluster: ClusterConfig,
   bytes: Uint8Array,
   check: (signers: Membership) => Facts,
+  epochs: Epochs = new Epochs(cluster),
 ): Facts {
-  const epochs = new Epochs(cluster);
   const facts = withOriginAdvice(cluster, () => check(epochs.in(bytes)));
   refuseRetiredKeys("the receipt", facts, epochs);
   return facts;

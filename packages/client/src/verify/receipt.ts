@@ -5,9 +5,11 @@ import {
   requestId,
   traitsOf,
   type Bundle,
+  type BundleReceipt,
   type ClientId,
   type ClusterConfig,
   type Digest,
+  type ExcerptReceipt,
   type Operation,
   type Receipt,
   type ReplicaId,
@@ -15,9 +17,20 @@ import {
   type SeqNum,
 } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
-import { blockHash, decodePayload, decodeResult, resultLeaf, type OperationResult } from "@narses/wire";
+import {
+  blockHash,
+  clientIdOf,
+  decodePayload,
+  decodeResult,
+  excerptLeaf,
+  operationOf,
+  resultLeaf,
+  type Codec,
+  type OperationResult,
+} from "@narses/wire";
 import { fromEpoch, orderingEpoch, refuseRetiredKeys, type FromEpoch } from "../epochs/bounds.ts";
-import { membershipOf, type Epochs } from "../epochs/epochs.ts";
+import { Epochs, membershipOf } from "../epochs/epochs.ts";
+import { isItemised, openBundle } from "./excerpts.ts";
 import { checkClientSignature, describe, invalid } from "./invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
 import { checkOffline, withOriginAdvice } from "./offline.ts";
@@ -56,18 +69,48 @@ export interface VerifiedReceipt extends FromEpoch {
    * - "crash": one replica signed the receipt, so it holds only if no replica is Byzantine.
    */
   readonly faults: "byzantine" | "crash";
+  /**
+   * Present if the receipt shows one operation of a larger bundle. It then lacks the client's signature, and the
+   * replicas attest which key has signed.
+   */
+  readonly isExcerpt?: true;
 }
 
 const SUBJECT = "the receipt";
 
-interface Proven extends FromEpoch {
+/** What the leaf of a receipt says, if the block holds that leaf. */
+interface Content extends Pick<Bundle, "digest" | "publicKey" | "ridFirst"> {
+  readonly leaf: Uint8Array;
+  /** The operations that the receipt shows and their encoded results, by their index in the bundle. */
+  readonly shown: ReadonlyMap<number, readonly [Operation, Uint8Array]>;
+}
+
+interface Proven extends FromEpoch, Content {
   readonly receipt: Receipt;
-  readonly bundle: Bundle;
-  /** All operations of the bundle. */
-  readonly operations: readonly Operation[];
   readonly block: Digest;
   readonly signers: readonly ReplicaId[];
   readonly faults: VerifiedReceipt["faults"];
+}
+
+function contentOfBundle(receipt: BundleReceipt, membership: Membership): Content {
+  const { results, header } = receipt;
+  const { bundle, tree } = openBundle(receipt, membership);
+  checkClientSignature(SUBJECT, orderingEpoch(membership, header.seq), bundle);
+  const { digest, publicKey, ridFirst, operations } = bundle;
+  const shown = new Map(operations.map((operation, i) => [i, [operation, results[i] as Uint8Array] as const]));
+  return { digest, publicKey, ridFirst, shown, leaf: tree?.leaf ?? resultLeaf(hasher, digest, results) };
+}
+
+function contentOfExcerpt({ excerpt, operation: index, header }: ExcerptReceipt, membership: Membership): Content {
+  // The keys of an earlier epoch could otherwise invent an operation without its client's signature.
+  if (!isItemised(membership, header.seq))
+    throw invalid(SUBJECT, "epoch", `it is an excerpt, but the epoch of block ${header.seq} has none`);
+  const { bundleDigest: digest, publicKey, ridFirst, kind, payload, result } = excerpt;
+  const operation = operationOf(kind, payload);
+  if (operation === undefined) throw invalid(SUBJECT, "operation-encoding", `its operation has the kind ${kind}`);
+  const leaf = excerptLeaf(hasher, excerpt, index);
+  if (leaf === undefined) throw invalid(SUBJECT, "result-path", `its operation is not at place ${index} of its bundle`);
+  return { digest, publicKey, ridFirst, leaf, shown: new Map([[index, [operation, result]]]) };
 }
 
 /** Verifies the part of a receipt that all operations of its bundle share. */
@@ -75,19 +118,14 @@ function checkProof(bytes: Uint8Array, membership: Membership): Proven {
   const decoded = membership.codec.decodeReceipt(bytes);
   if (!decoded.ok) throw invalid(SUBJECT, "encoding", describe(decoded.rejection));
   const receipt = decoded.value;
-  const { header, leafIndex, leafCount, path, results } = receipt;
+  const { header, leafIndex, leafCount, path } = receipt;
 
-  const bundleDecoded = membership.codec.decodeExecutedBundle(receipt.bundle);
-  assert(bundleDecoded.ok, "a decoded receipt holds a decoded bundle");
-  const bundle = bundleDecoded.value;
-  checkClientSignature(SUBJECT, orderingEpoch(membership, header.seq), bundle);
-
-  const leaf = resultLeaf(hasher, bundle.digest, results);
-  if (!merkleVerify(leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))) {
+  const content = "excerpt" in receipt ? contentOfExcerpt(receipt, membership) : contentOfBundle(receipt, membership);
+  if (!merkleVerify(content.leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))) {
     throw invalid(
       SUBJECT,
       "result-path",
-      `the results of bundle ${bundle.digest} do not lead to the result root of block ${header.seq}`,
+      `the results of bundle ${content.digest} do not lead to the result root of block ${header.seq}`,
     );
   }
 
@@ -103,9 +141,8 @@ function checkProof(bytes: Uint8Array, membership: Membership): Proven {
   const block = blockHash(hasher, header);
   const signers = checkSigners(SUBJECT, membership, "outcome", { ...header, hash: block }, receipt.outcomes);
   return {
+    ...content,
     receipt,
-    bundle,
-    operations: bundle.operations,
     block,
     signers,
     faults: traitsOf(membership.cluster).faults,
@@ -115,12 +152,11 @@ function checkProof(bytes: Uint8Array, membership: Membership): Proven {
 
 /** Decodes operation `index` of a verified bundle, and its result. */
 function describeProven(
-  { receipt, bundle, operations, block, signers, faults, endedEpoch }: Proven,
+  { receipt, publicKey, ridFirst, shown, block, signers, faults, endedEpoch }: Proven,
   index: number,
 ): VerifiedReceipt {
-  const { header, results } = receipt;
-  const operation = operations[index];
-  const resultBytes = results[index];
+  const { header } = receipt;
+  const [operation, resultBytes] = shown.get(index) ?? [];
   assert(
     operation !== undefined && resultBytes !== undefined,
     "a decoded receipt has one result for each operation, and is about one of them",
@@ -132,15 +168,16 @@ function describeProven(
   return {
     seq: header.seq,
     block,
-    client: bundle.client,
-    publicKey: bundle.publicKey,
-    rid: requestId(bundle.ridFirst + index),
+    client: clientIdOf(hasher, publicKey),
+    publicKey,
+    rid: requestId(ridFirst + index),
     kind: operation.kind,
     operation: payload.value,
     result: result.value,
     timestampMs: header.timestampMs,
     signers,
     faults,
+    ...("excerpt" in receipt && { isExcerpt: true }),
     ...(endedEpoch !== undefined && { endedEpoch }),
   };
 }
@@ -173,16 +210,27 @@ export const verifyReceiptBytes = (bytes: Uint8Array, cluster: ClusterConfig): V
 export const verifyUnconfirmedReceipt = (bytes: Uint8Array, cluster: ClusterConfig): VerifiedReceipt =>
   withOriginAdvice(cluster, () => checkReceiptBytes(bytes, membershipOf(cluster, bytes)));
 
-/**
- * Verifies an encoded receipt like `verifyReceiptBytes`, and returns every operation of its bundle, in order. The
- * operations share one proof, which is checked once.
- *
- * @example
- * for (const { rid, result } of verifyReceiptBundle(bytes, cluster)) console.log(rid, result.status);
- */
-export function verifyReceiptBundle(bytes: Uint8Array, cluster: ClusterConfig): readonly VerifiedReceipt[] {
-  const proven = checkOffline(cluster, bytes, (signers) => checkProof(bytes, signers));
-  return proven.receipt.results.map((_, index) => describeProven(proven, index));
+/** What a receipt in a file proves. */
+export interface VerifiedBundle {
+  /** The digest of the bundle, which is the same in all receipts of its operations. */
+  readonly digest: Digest;
+  /** Decodes the receipt's own operation. */
+  own(): VerifiedReceipt;
+  /** Decodes every operation that the receipt shows, by its index in the bundle. */
+  all(): ReadonlyMap<number, VerifiedReceipt>;
+}
+
+/** Returns a function that verifies like `verifyReceiptBytes`. It checks the cluster file only once for all receipts. */
+export function bundleVerifier(cluster: ClusterConfig): (bytes: Uint8Array) => VerifiedBundle {
+  const epochs = new Epochs(cluster);
+  return (bytes) => {
+    const proven = checkOffline(cluster, bytes, (signers) => checkProof(bytes, signers), epochs);
+    return {
+      digest: proven.digest,
+      own: () => describeProven(proven, proven.receipt.operation),
+      all: () => new Map(Array.from(proven.shown.keys(), (index) => [index, describeProven(proven, index)])),
+    };
+  };
 }
 
 /** Returns bytes whose header names the epoch in which the receipt was signed. */
@@ -236,6 +284,9 @@ function receiptBytes(receipt: Receipt, { codec }: Membership): Uint8Array {
   }
 }
 
+/** Every codec writes the same bytes for a receipt, and making one costs far more than that. */
+const codecs = new WeakMap<ClusterConfig, Codec>();
+
 /**
  * Encodes a receipt as bytes that can be stored or sent. `verifyReceiptBytes` verifies them.
  *
@@ -244,5 +295,8 @@ function receiptBytes(receipt: Receipt, { codec }: Membership): Uint8Array {
  * const { receipt } = await client.submit({ type: "add", amount: 1 });
  * const bytes = encodeReceipt(receipt, client.epochs.file);
  */
-export const encodeReceipt = (receipt: Receipt, cluster: ClusterConfig): Uint8Array =>
-  membershipOf(cluster, epochIn(receipt)).codec.encodeReceipt(receipt);
+export function encodeReceipt(receipt: Receipt, cluster: ClusterConfig): Uint8Array {
+  const codec = codecs.get(cluster) ?? new Epochs(cluster).first.codec;
+  codecs.set(cluster, codec);
+  return codec.encodeReceipt(receipt);
+}

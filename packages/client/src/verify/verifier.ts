@@ -3,19 +3,11 @@
  * This module also checks that the answer is for the question asked, and that the signing epoch may still speak.
  * Every function throws if it does not accept the answer.
  */
-import {
-  bytesEqual,
-  NarsesError,
-  NULL_DIGEST,
-  toHex,
-  type Block,
-  type Digest,
-  type KeyRange,
-  type Receipt,
-} from "@narses/core";
-import { hasher, merkleRoot } from "@narses/crypto";
-import { blockHash, hasResultsOf, resultLeaves } from "@narses/wire";
+import { NarsesError, NULL_DIGEST, toHex, type Block, type Digest, type KeyRange, type Receipt } from "@narses/core";
+import { hasher, merkleTree } from "@narses/crypto";
+import { blockHash, hasResultsOf, resultTreeOf } from "@narses/wire";
 import type { Epochs } from "../epochs/epochs.ts";
+import { bundleDigestOf } from "./excerpts.ts";
 import { invalid } from "./invalid.ts";
 import { checkRangeReceiptBytes, isSameRange, type VerifiedRange } from "./range-receipt.ts";
 import { openReceipt, type VerifiedReceipt } from "./receipt.ts";
@@ -62,7 +54,7 @@ export function acceptReceipt(
   requireLive(epochs, bytes, facts);
   if ("seq" in asked && facts.seq !== asked.seq)
     throw invalid(SUBJECT, "sequence", `it is about block ${facts.seq}, and not about block ${asked.seq}`);
-  if ("bundle" in asked && !bytesEqual(receipt.bundle, asked.bundle))
+  if ("bundle" in asked && bundleDigestOf(receipt) !== toHex(hasher.sha256(asked.bundle)))
     throw invalid(SUBJECT, "result-path", "it is about another operation");
   return accepted({ receipt, facts });
 }
@@ -110,7 +102,7 @@ export function acceptBlock(block: Block, agreed: { readonly seq: number; readon
     hash === agreed.hash &&
     (batch?.digest ?? NULL_DIGEST) === header.batchDigest &&
     hasResultsOf(batch, results) &&
-    toHex(merkleRoot(resultLeaves(hasher, batch, results))) === header.resultRoot;
+    resultTreeOf(hasher, block, merkleTree) !== undefined;
   if (isAgreed) return accepted({ block, hash });
   throw invalid(SUBJECT, "contradiction", `its block ${agreed.seq} is not the agreed one`, { seq: agreed.seq });
 }

@@ -19,6 +19,8 @@ import {
   view,
   type Block,
   type BlockHeader,
+  behavioursOf,
+  type Batch,
   type Bundle,
   type ClusterConfig,
   type CommitCertificate,
@@ -42,7 +44,7 @@ import {
   decodePayload,
   encodePayload,
   encodeResult,
-  resultLeaf,
+  resultLeaves,
   type Codec,
 } from "@narses/wire";
 import { FakeTransport } from "./fake-transport.ts";
@@ -124,6 +126,10 @@ export class FakeCluster {
   refusing: (bundle: Bundle) => string | undefined = () => undefined;
   readonly #ordered = new Map<Digest, Ordered>();
   readonly #held: Bundle[] = [];
+
+  get #itemises(): boolean {
+    return behavioursOf(this.config.parameters).itemisesResults;
+  }
 
   constructor(options: FakeClusterOptions = {}) {
     this.config = clusterConfig(options);
@@ -234,7 +240,7 @@ export class FakeCluster {
       timestampMs: 1_000 * seq,
       batchDigest: batch.digest,
       bundleRoot: digest(toHex(merkleRoot(bundles.map((bundle) => fromHex(bundle.digest))))),
-      resultRoot: digest(toHex(merkleRoot(leaves(bundles, results)))),
+      resultRoot: digest(toHex(merkleRoot(leaves(bundles, results, this.#itemises)))),
       stateRoot: digest("22".repeat(32)),
     };
     return { header, batch, results, certificate: this.certificate(header) };
@@ -272,7 +278,7 @@ export class FakeCluster {
       outcome: this.outcome(replica, block.header),
       leafIndex: index,
       leafCount: bundles.length,
-      path: merklePath(leaves(bundles, block.results), index),
+      path: merklePath(leaves(bundles, block.results, this.#itemises), index),
       results: block.results[index] ?? [],
     };
   }
@@ -359,5 +365,8 @@ export class FakeCluster {
   }
 }
 
-export const leaves = (bundles: readonly Bundle[], results: readonly (readonly Uint8Array[])[]): Uint8Array[] =>
-  bundles.map((bundle, i) => resultLeaf(hasher, bundle.digest, results[i] ?? []));
+export const leaves = (
+  bundles: readonly Bundle[],
+  results: readonly (readonly Uint8Array[])[],
+  itemises = true,
+): readonly Uint8Array[] => resultLeaves(hasher, { batch: { bundles } as Batch, results }, itemises);

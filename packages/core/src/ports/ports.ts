@@ -191,6 +191,8 @@ export interface Memory {
 export interface Hasher {
   /** Returns the 32-byte SHA-256 hash of the concatenated parts. */
   sha256(...parts: readonly Uint8Array[]): Uint8Array;
+  /** Returns the first `length` bytes of SHAKE256. */
+  shake256(message: Uint8Array, length: number): Uint8Array;
 }
 
 /** A public key that passed the once-per-key checks of the signature suite. */

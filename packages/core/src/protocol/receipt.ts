@@ -1,13 +1,13 @@
 /**
  * A receipt proves an operation and its result to anyone who holds the cluster file. It has f + 1 outcome signatures
- * over one block hash. A Merkle path ties the bundle's results to that block's header, and the bundle holds the
- * operation.
+ * over one block hash. A Merkle path ties the bundle's leaf to that block's header, and the leaf covers the operation.
  */
 import type { KeyRange } from "../application/application.ts";
+import type { Digest, RequestId } from "./ids.ts";
 import type { BlockHeader, Checkpoint, Outcome, Signed } from "./messages.ts";
 
-/** A proof of an operation and its result. `verifyReceipt` checks it offline, and `encodeReceipt` serialises it. */
-export interface Receipt {
+/** The part of a receipt that ties the leaf of one bundle to an attested block. */
+export interface ReceiptHead {
   /** The version of the receipt format. */
   readonly version: 1;
   /** The header of the block that holds the result. */
@@ -20,13 +20,44 @@ export interface Receipt {
   readonly leafCount: number;
   /** The Merkle path from that leaf to `header.resultRoot`. */
   readonly path: readonly Uint8Array[];
+  /** The index of this receipt's operation in the bundle. */
+  readonly operation: number;
+}
+
+/** A receipt with the whole bundle. Since `executionVersion` 3, callers get one only for a bundle of one operation. */
+export interface BundleReceipt extends ReceiptHead {
   /** The client's signed bundle, as sent. */
   readonly bundle: Uint8Array;
   /** The encoded result of each operation in the bundle. */
   readonly results: readonly Uint8Array[];
-  /** The index of this receipt's operation in the bundle. */
-  readonly operation: number;
 }
+
+/** One operation of a bundle with its result. Of the bundle's other operations, it holds only salted hashes. */
+export interface Excerpt {
+  readonly bundleDigest: Digest;
+  /** The key that has signed the bundle. */
+  readonly publicKey: Uint8Array;
+  /** The request id of the bundle's first operation. */
+  readonly ridFirst: RequestId;
+  readonly operationCount: number;
+  readonly salt: Uint8Array;
+  /** The operation's kind with its flags, as the bundle encodes it. */
+  readonly kind: number;
+  /** The operation's payload, as the bundle encodes it. */
+  readonly payload: Uint8Array;
+  /** The encoded result. */
+  readonly result: Uint8Array;
+  /** The groups of hashes that lead from the operation to the bundle's leaf. */
+  readonly groups: readonly Uint8Array[];
+}
+
+/** A receipt that shows one operation of a larger bundle. */
+export interface ExcerptReceipt extends ReceiptHead {
+  readonly excerpt: Excerpt;
+}
+
+/** A proof of an operation and its result. `verifyReceipt` checks it offline, and `encodeReceipt` serialises it. */
+export type Receipt = BundleReceipt | ExcerptReceipt;
 
 /**
  * Ties a key to the root of the state tree. It holds the page where the key is or would be, and the sibling hashes

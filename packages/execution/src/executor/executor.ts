@@ -200,7 +200,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
       replies.write(state);
       const results = bundles.map((executed) => executed.results);
       if (timers.results.length > 0) results.push(timers.results);
-      const resultTree = merkleTree(resultLeaves(hasher, batch, results));
+      const resultTree = merkleTree(resultLeaves(hasher, { batch, results }, does.itemisesResults));
       const header: BlockHeader = {
         seq,
         parent: parent.hash,

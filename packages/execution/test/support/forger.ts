@@ -14,7 +14,7 @@ import {
   type CommitCertificate,
   type Digest,
   type Outcome,
-  type Receipt,
+  type BundleReceipt,
   type Signed,
   type SignedBody,
   type Votes,
@@ -52,7 +52,7 @@ export class Forger {
     return this.#header.parent;
   }
 
-  receipt(): Receipt {
+  receipt(): BundleReceipt {
     const operations = [{ kind: "apply", payload: encodePayload("pay the thief") }] as const;
     const bundle = this.#epoch.codec.makeBundle({
       key: keyOf("thief"),

@@ -1,10 +1,11 @@
 /**
  * Serves the control call `attest`, with which any reader gets a receipt for any operation or event of a stored block.
- * The answer is a receipt with this replica's signature alone, and the client combines f + 1 of them.
+ * The answer is a receipt with the whole bundle and with this replica's signature alone. The client combines f + 1 of
+ * them, and cuts out the operation.
  */
-import { seqNum, type Block, type BlockStore, type Hasher } from "@narses/core";
+import { assert, seqNum, type Block, type BlockStore, type Hasher } from "@narses/core";
 import { merkleTree } from "@narses/crypto";
-import { blockHash, eventsOf, resultLeaves } from "@narses/wire";
+import { blockHash, eventsOf, resultTreeOf } from "@narses/wire";
 import * as z from "zod";
 import { CallError } from "../base/call-error.ts";
 import type { Codec } from "../base/port.ts";
@@ -52,13 +53,15 @@ export function attestCall(options: AttestOptions): (asked: unknown) => Promise<
     if (block === undefined) throw missing(seq);
     const { header, batch, results } = block;
     const { leafIndex, operation } = locate(block, wanted);
+    const tree = resultTreeOf(hasher, block, merkleTree);
+    assert(tree !== undefined, "a stored block has the results that its header names");
     return codec.encodeReceipt({
       version: 1,
       header,
       outcomes: [outcomeOf(header.seq, blockHash(hasher, header))],
       leafIndex,
       leafCount: results.length,
-      path: merkleTree(resultLeaves(hasher, batch, results)).path(leafIndex),
+      path: tree.path(leafIndex),
       bundle: batch?.bundles[leafIndex]?.bytes ?? new Uint8Array(0),
       results: results[leafIndex] ?? [],
       operation,

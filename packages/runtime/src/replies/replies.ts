@@ -3,6 +3,7 @@
  * bundle. A reply goes to every connection of its client. A missed reply is rebuilt from the block store.
  */
 import {
+  assert,
   describeError,
   HELD_ENTRY_BYTES,
   type BlockStore,
@@ -21,7 +22,7 @@ import {
   type View,
 } from "@narses/core";
 import { merkleTree, type MerkleTree } from "@narses/crypto";
-import { blockHash, resultLeaves } from "@narses/wire";
+import { blockHash, resultTreeOf } from "@narses/wire";
 import type { ExecutedSlot, KeptReply } from "@narses/execution";
 import type { Codec } from "../base/port.ts";
 import type { ClientConnections } from "./client-connections.ts";
@@ -121,7 +122,8 @@ export function createReplies(options: RepliesOptions): Replies {
       connection,
       block.results.flat().reduce((sum, { length }) => sum + length, 0),
     );
-    const tree = merkleTree(resultLeaves(options.hasher, block.batch, block.results));
+    const tree = resultTreeOf(options.hasher, block, merkleTree);
+    assert(tree !== undefined, "a stored block has the results that its header names");
     const { header } = block;
     const position: ResultPosition = {
       header,

@@ -20,8 +20,8 @@ import {
   type VerifyingKey,
 } from "@narses/core";
 import { isSignedBy, type Membership } from "@narses/client";
-import { merkleRoot } from "@narses/crypto";
-import { blockHash, hasResultsOf, resultLeaves } from "@narses/wire";
+import { merkleRoot, merkleTree } from "@narses/crypto";
+import { blockHash, hasResultsOf, resultTreeOf } from "@narses/wire";
 import { digestOf } from "@narses/execution";
 import type { Codec } from "../base/port.ts";
 
@@ -80,7 +80,7 @@ function contentProblem(hasher: Hasher, { header, batch, results }: Block): stri
   if (!hasResultsOf(batch, results)) return "it does not have exactly one result for each operation";
   if (digestOf(merkleRoot(bundles.map(({ digest }) => fromHex(digest)))) !== header.bundleRoot)
     return "its bundles do not match its header";
-  if (digestOf(merkleRoot(resultLeaves(hasher, batch, results))) !== header.resultRoot)
+  if (resultTreeOf(hasher, { header, batch, results }, merkleTree) === undefined)
     return "its results do not match its header";
   return undefined;
 }

@@ -160,6 +160,7 @@ export class RealClients {
       const { result, seq, block, receipt } = await client.submit({ announce: true });
       this.keep((file) => verifyReceipt(receipt, file), client);
       this.world.onReceipt(receipt);
+      assert("bundle" in receipt, "the writer sends each operation alone");
       const decoded = this.options.codec.decodeExecutedBundle(receipt.bundle);
       assert(decoded.ok, "a verified receipt must contain a decodable bundle");
       const bundle = decoded.value;

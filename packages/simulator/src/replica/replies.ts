@@ -1,7 +1,7 @@
 /** Checks the replies that whole replicas send to the scripted clients, and falsifies those of Byzantine replicas. */
 import { fromHex, toHex, type Bundle, type Digest, type Reply } from "@narses/core";
 import { hasher, merkleRoot, merkleVerify } from "@narses/crypto";
-import { blockHash, decodePayload, encodeResult, resultLeaf, type Codec } from "@narses/wire";
+import { blockHash, decodePayload, encodeResult, itemised, resultLeaf, type Codec } from "@narses/wire";
 import type { Random } from "../base/random.ts";
 import { FORGED_REPLY, SWAPPED_BODY } from "../coverage/catalogue.ts";
 import type { Coverage } from "../coverage/coverage.ts";
@@ -38,8 +38,14 @@ export function answerOf(
     results.length !== bundle.operationCount
   )
     return undefined;
-  const leaf = resultLeaf(hasher, bundleDigest, results);
-  if (!merkleVerify(leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))) return undefined;
+  const isInBlock = (leaf: Uint8Array | undefined): boolean =>
+    leaf !== undefined && merkleVerify(leaf, leafIndex, leafCount, path, fromHex(header.resultRoot));
+  // Both kinds of leaf cover all results.
+  if (
+    !isInBlock(resultLeaf(hasher, bundleDigest, results)) &&
+    !isInBlock(itemised(hasher, bundle, results, true)?.leaf)
+  )
+    return undefined;
   const ridLast = bundle.ridFirst + bundle.operationCount - 1;
   return {
     answer: { bundle: bundleDigest, ridLast, seq: header.seq, block, result: resultLine(bundle.ridFirst, results) },

@@ -13,6 +13,8 @@ export const DOMAIN: {
   readonly clientBundle: Uint8Array;
   readonly batch: Uint8Array;
   readonly block: Uint8Array;
+  readonly salts: Uint8Array;
+  readonly operation: Uint8Array;
   readonly clusterChange: Uint8Array;
   readonly recovery: Uint8Array;
   readonly access: Uint8Array;
@@ -35,6 +37,10 @@ export const DOMAIN: {
   batch: domain("batch"),
   /** A block hash is the hash of tag ‖ block header. */
   block: domain("block"),
+  /** The salts of a bundle's operations are SHAKE256 of tag ‖ the bundle's signature. */
+  salts: domain("salts"),
+  /** An operation's hash is the hash of tag ‖ salt ‖ kind ‖ length ‖ payload ‖ result. */
+  operation: domain("operation"),
   /** An approver of a reconfiguration signs tag ‖ cluster id ‖ canonical JSON of the next configuration. */
   clusterChange: domain("cluster-change"),
   /** An approver of a recovery signs tag ‖ id of the new cluster, whose configuration names the lost cluster. */

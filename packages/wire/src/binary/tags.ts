@@ -101,6 +101,7 @@ export const TAG = {
   STATE_RECEIPT: 99,
   RANGE_RECEIPT: 100,
   EPOCH_LINK: 101,
+  EXCERPT_RECEIPT: 102,
   SNAPSHOT: 104,
   // vote log of Multi-Paxos
   RECORD_PAXOS_PROMISED: 112,

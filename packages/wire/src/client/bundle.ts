@@ -50,6 +50,12 @@ function fromWire(kind: Operation["kind"], bytes: Uint8Array): Operation {
   return { kind, payload: bytes.subarray(KEYED_PREFIX_BYTES), idempotency: bytes.subarray(1, KEYED_PREFIX_BYTES) };
 }
 
+/** Returns the operation with this kind and payload in a bundle, or undefined if the kind is unknown. */
+export function operationOf(kind: number, payload: Uint8Array): Operation | undefined {
+  const name = KINDS[(kind & ~FLAGS) - 1];
+  return name === undefined ? undefined : fromWire(name, payload);
+}
+
 function toWire(operation: Operation): Operation {
   const { kind, payload, idempotency } = operation;
   if (idempotency === undefined) return operation;
@@ -94,7 +100,7 @@ function checkOperations(r: Reader, count: number): number {
 }
 
 /** Where the table of operations starts: after header, key, session, ridFirst, ackLow and count. */
-const TABLE_AT: number = HEADER_BYTES + PUBLIC_KEY_BYTES + 3 * 8 + 2;
+export const TABLE_AT: number = HEADER_BYTES + PUBLIC_KEY_BYTES + 3 * 8 + 2;
 
 /** Returns the operations of a bundle that has already been validated. */
 function operationsOf(bytes: Uint8Array, count: number): readonly Operation[] {
@@ -104,7 +110,7 @@ function operationsOf(bytes: Uint8Array, count: number): readonly Operation[] {
   for (let i = 0; i < count; i++) {
     const entry = TABLE_AT + i * OPERATION_ENTRY_BYTES;
     const payload = r.take("operation payload", r.u32At(entry + 1));
-    operations[i] = fromWire(KINDS[((bytes[entry] ?? 0) & ~FLAGS) - 1] ?? "apply", payload);
+    operations[i] = operationOf(bytes[entry] ?? 0, payload) as Operation;
   }
   return operations;
 }
@@ -124,7 +130,7 @@ const withOperations = (bundle: Omit<Bundle, "operations">): Bundle =>
   Object.defineProperty(bundle, "operations", OPERATIONS) as Bundle;
 
 /** Returns the largest `ridFirst` that keeps the last id at most 2^53 − 1. Checking the sum instead would round. */
-const ridFirstMax = (operations: number): number => Number.MAX_SAFE_INTEGER - (operations - 1);
+export const ridFirstMax = (operations: number): number => Number.MAX_SAFE_INTEGER - (operations - 1);
 
 /**
  * Reads the bundle of a receipt. The replicas of one epoch may answer a bundle that an earlier epoch executed under

@@ -1,5 +1,5 @@
 /** The results of one bundle: count u16, (length u32) × count, the encoded results one after the other. */
-import { fromHex, NarsesError, NULL_DIGEST, type Batch, type Digest, type Hasher } from "@narses/core";
+import { fromHex, NarsesError, type Batch, type Digest, type Hasher } from "@narses/core";
 import { DIGEST_BYTES, RESULT_BYTES_MAX, RESULTS_BYTES_MAX } from "../limits.ts";
 import { Reader } from "../binary/reader.ts";
 import { Writer } from "../binary/writer.ts";
@@ -60,7 +60,7 @@ export const readResults = (r: Reader, countMax: number): Uint8Array[] => result
 /** A scratch writer, used by one call at a time. */
 const leafWriter = new Writer(4 << 10);
 
-/** Merkle leaf data of a bundle's results: bundle digest ‖ SHA-256 of the encoded results. 64 bytes. */
+/** The plain leaf of a bundle's results: bundle digest ‖ SHA-256 of the encoded results. 64 bytes. */
 export function resultLeaf(hasher: Hasher, bundleDigest: Digest, results: readonly Uint8Array[]): Uint8Array {
   const w = leafWriter.begin();
   writeResults(w, results);
@@ -76,16 +76,6 @@ export function encodedResultLeaf(hasher: Hasher, bundleDigest: Digest, results:
   leaf.set(hasher.sha256(results), DIGEST_BYTES);
   return leaf;
 }
-
-/**
- * Returns the leaves under a block's result root, one per bundle. If timers fired, a last leaf holds their results
- * under `NULL_DIGEST`.
- */
-export const resultLeaves = (
-  hasher: Hasher,
-  batch: Batch | undefined,
-  results: readonly (readonly Uint8Array[])[],
-): readonly Uint8Array[] => results.map((own, i) => resultLeaf(hasher, batch?.bundles[i]?.digest ?? NULL_DIGEST, own));
 
 /**
  * Returns whether `results` has one list of the right length for each bundle, and at most one more, non-empty list for

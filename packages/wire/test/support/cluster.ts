@@ -20,6 +20,7 @@ export const hasher: Hasher = {
     for (const part of parts) hash.update(part);
     return new Uint8Array(hash.digest());
   },
+  shake256: (message, outputLength) => createHash("shake256", { outputLength }).update(message).digest(),
 };
 
 export const EPOCH: Epoch = epoch(7);

@@ -17,7 +17,7 @@ import {
   type LogRecord,
   type PeerMessage,
   type RangeReceipt,
-  type Receipt,
+  type BundleReceipt,
   type Reply,
   type StableCheckpoint,
   type StateMessage,
@@ -163,7 +163,7 @@ export const reply: Reply = {
   results,
 };
 export const block: Block = { header, batch, results: [results, results], certificate: commitCertificate };
-export const receipt: Receipt = {
+export const receipt: BundleReceipt = {
   version: 1,
   header,
   outcomes: [outcome(0), outcome(2)],

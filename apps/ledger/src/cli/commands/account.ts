@@ -10,9 +10,8 @@ import {
   integerOption,
   Option,
   plural,
-  refusalOf,
   requireNewFile,
-  saveStateReceipt,
+  saveReceipt,
   table,
   usage,
   type ClientFlags,
@@ -20,8 +19,7 @@ import {
   type CommandContext,
   type Runner,
 } from "@narses/cli";
-import type { LedgerClient } from "../../client/ledger-client.ts";
-import { readProvenAccount } from "../../client/proven-account.ts";
+import { provableAccount, readProvenAccount } from "../../client/proven-account.ts";
 import { openReader } from "../../client/reader.ts";
 import { hasMistypedIban } from "../../iban.ts";
 import type { AccountAnswer } from "../../state-machine/questions.ts";
@@ -147,16 +145,27 @@ interface ShowFlags extends ClientFlags {
   readonly prove?: string;
 }
 
-/** Orders a read of the account, and returns its block. Every payment that was confirmed before is in it or earlier. */
-async function latestBlock(ledger: LedgerClient, id: string): Promise<number> {
-  try {
-    return (await ledger.ask({ type: "account", id })).seq;
-  } catch (error) {
-    const refusal = refusalOf(error);
-    // The absence of an account has a proof too.
-    if (refusal?.code === "ACCOUNT_UNKNOWN") return refusal.seq;
-    throw error;
-  }
+interface ProvenRead {
+  readonly id: string;
+  readonly account: AccountAnswer | undefined;
+  readonly consistency: string;
+  readonly seq: number;
+  readonly timestampMs: number;
+  /** Ends the line that names the block. */
+  readonly proof: string;
+}
+
+function printProven(
+  { output }: CommandContext,
+  { id, account, consistency, seq, timestampMs, proof }: ProvenRead,
+): undefined {
+  const age = `as of block ${seq} (${new Date(timestampMs).toISOString()}), ${consistency}${proof}`;
+  if (account === undefined)
+    throw new CommandError("ACCOUNT_UNKNOWN", EXIT.refused, `account ${id} did not exist ${age}`, {
+      account: id,
+      block: seq,
+    });
+  output.result({ ...account, block: seq, consistency, timestampMs }, `${describe(account)}\n\n${age}`);
 }
 
 async function show(
@@ -166,30 +175,23 @@ async function show(
 ): Promise<undefined> {
   const id = argument(args, 0);
   const { prove, consistency = "ordered" } = flags;
-  if (prove !== undefined && consistency === "fast")
-    throw usage("a fast read has no proof; pass --consistency ordered, or omit --consistency", "prove");
+  if (prove !== undefined && consistency !== "ordered") {
+    const why = consistency === "fast" ? "a fast read has no proof" : "the proof of a stale read shows other accounts";
+    throw usage(`${why}; omit --consistency`, "prove");
+  }
   if (prove !== undefined) requireNewFile(prove);
   return withLedger(context, flags, async ({ ledger, client, epochs }) => {
-    if (consistency === "stale" || prove !== undefined) {
-      const atLeastSeq = consistency === "ordered" ? await latestBlock(ledger, id) : 0;
-      const { account, proof } = await readProvenAccount(client, id, { atLeastSeq, signal: context.signal });
-      if (prove !== undefined) saveStateReceipt(prove, proof, epochs.file);
-      const age =
-        `as of block ${proof.seq} (${new Date(proof.timestampMs).toISOString()}), ${consistency}: ` +
-        `proven by a checkpoint of replicas ${proof.signers.join(", ")}`;
-      const trusted = prove && (await clusterFileFor(prove, epochs.file, flags, context.output));
-      const verify = `narses-ledger verify state ${prove} --cluster ${trusted}`;
-      const kept = prove === undefined ? "" : `\nproof saved in ${prove}; verify it with: ${verify}`;
-      if (account === undefined)
-        throw new CommandError("ACCOUNT_UNKNOWN", EXIT.refused, `account ${id} did not exist ${age}${kept}`, {
-          account: id,
-          block: proof.seq,
-        });
-      context.output.result(
-        { ...account, block: proof.seq, consistency, timestampMs: proof.timestampMs },
-        `${describe(account)}\n\n${age}${kept}`,
-      );
-      return;
+    if (prove !== undefined) {
+      const { account, receipt } = await provableAccount(ledger, id);
+      saveReceipt(prove, receipt, epochs.file);
+      const trusted = await clusterFileFor(prove, epochs.file, flags, context.output);
+      const kept = `proof saved in ${prove}; verify it with: narses-ledger verify state ${prove} --cluster ${trusted}`;
+      return printProven(context, { id, account, consistency, ...receipt.header, proof: `\n${kept}` });
+    }
+    if (consistency === "stale") {
+      const { account, proof } = await readProvenAccount(client, id, { signal: context.signal });
+      const signers = `: proven by a checkpoint of replicas ${proof.signers.join(", ")}`;
+      return printProven(context, { ...proof, id, account, proof: signers });
     }
     const { result, seq, consistency: achieved, fallback } = await ledger.ask({ type: "account", id }, { consistency });
     const why = fallback === undefined ? "" : ` (no fast read was possible: ${fallback})`;
@@ -337,7 +339,7 @@ export function addAccount(account: Command, runner: Runner): void {
         "ordered and fast reads are linearizable; a stale read returns the state at a checkpoint, with a proof",
       ).choices(["ordered", "fast", "stale"]),
     )
-    .option("--prove <FILE>", "save a proof in a new file; it includes the latest payment unless the read is stale");
+    .option("--prove <FILE>", "save a proof in a new file; it shows only this account");
   runner.run(
     examples(addClusterOptions(showCommand, { signs: true }), [
       "narses-ledger account show alice",

@@ -14,6 +14,7 @@ import {
   type Exit,
   type Runner,
 } from "@narses/cli";
+import { accountIn } from "../../client/proven-account.ts";
 import { replayedFrom } from "../../receipts/replay.ts";
 import { buildVerifyPage } from "../../receipts/verify-page.ts";
 import { describeOperation, type LedgerOperation } from "../../state-machine/operations.ts";
@@ -57,7 +58,7 @@ async function page({ output }: CommandContext, args: readonly (string | undefin
 }
 
 export function addVerify(verify: Command, runner: Runner): void {
-  addVerifyCommands(verify, runner, { ...PRODUCT, describe, isFiledUnder, replayedFrom });
+  addVerifyCommands(verify, runner, { ...PRODUCT, describe, isFiledUnder, replayedFrom, entryIn: accountIn });
   const pageCommand = verify
     .command("page <FILE>")
     .description("write a self-contained web page on which anybody can verify receipts, offline");
