@@ -21,6 +21,7 @@ const acts = {
   refuse: () => { throw new AppRejection("NO", "not now", { why: undefined }); },
   loop: () => { ${loop} },
   fine: () => "fine",
+  later: (_, { schedule, time }) => schedule("soon", time + 1, { act: "boom", n: 0 }),
   hour: () => { console.log("asked for the hour"); return new Date(0).getHours(); },
 };
 export const app = { apply: (op, context) => acts[op.act](op, context), query: (question) => { throw new RangeError("no " + question); } };
@@ -89,6 +90,11 @@ test("the rules run sealed, so local time is UTC, and each call prints once", as
   while (lines.at(-1)?.["result"] !== "fine") lines.push(await dev.until(() => true));
   expect(lines.filter(({ event }) => event === "result").map(({ result }) => result)).toEqual([0, 0, "fine"]);
   expect(lines.filter(({ event }) => event === "printed")).toHaveLength(2);
+});
+
+test("a timer that fails is shown, although no caller waits for it", async () => {
+  dev.type('{"act": "later"}');
+  expect(JSON.stringify(await dev.next("printed"))).toMatch(/timer \\"soon\\" failed.*RangeError: boom 0/);
 });
 
 test("an endless operation is reported, and is abandoned when the application is fixed", async () => {

@@ -21,6 +21,8 @@ export interface Application {
   /** The data passed to `app.genesis`, or a function that builds it from the clients' public keys. */
   readonly genesis: unknown;
   readonly invariant?: Invariant | undefined;
+  /** Accepts an upgrade whose schema refuses pending timers. */
+  readonly failTimers?: boolean | undefined;
 }
 
 export const COUNTER: Application = {

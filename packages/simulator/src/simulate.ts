@@ -100,13 +100,15 @@ export interface AppOptions extends SimOptions {
   readonly genesis?: unknown;
   /** A rule that must hold after genesis, and after each operation, timer and upgrade. */
   readonly invariant?: Invariant | undefined;
+  /** With `upgrade`, says that pending timers are meant to fail if the new schema refuses them, as `--fail-timers` does. */
+  readonly failTimers?: boolean;
   /** The number of replicas. This is an alias of `n`, which wins if both are given. */
   readonly replicas?: number;
 }
 
 function applicationOf(
   app: unknown,
-  { operation, genesis, invariant, upgrade }: Partial<AppOptions> = {},
+  { operation, genesis, invariant, upgrade, failTimers, clients }: Partial<AppOptions> = {},
 ): Application {
   if (!isStateMachine(app))
     throw new TypeError(
@@ -117,8 +119,14 @@ function applicationOf(
       "simulate needs options.operation, a function that gives a client's next operation: simulate(app, { seed, operation })",
     );
   if (upgrade === true && oldestVersionOf(app) === versionOf(app))
-    throw new RangeError("to simulate an upgrade, give the application an `oldestVersion` below its `version`");
-  return { app, operation, genesis: genesis ?? null, invariant };
+    throw new RangeError(
+      "an upgrade needs two versions, so load a folder of rules files, or set an `oldestVersion` below the `version`",
+    );
+  if (typeof clients === "string")
+    throw new TypeError(
+      "`clients` is the number of simulated clients. To admit every key, pass parameters: { admitsByParty: false }",
+    );
+  return { app, operation, genesis: genesis ?? null, invariant, failTimers };
 }
 
 async function simulateWith(

@@ -55,6 +55,13 @@ describe("a test bench", () => {
     await expect(createTestBench(byParty, { clients: "listed" as "open" })).rejects.toThrow(TypeError);
   });
 
+  test("takes neither a bare name nor a damaged key for another signer", async () => {
+    const bench = await createTestBench(byParty, { genesis });
+    expect(() => bench.mayRead("bob" as never)).toThrow(TypeError);
+    expect(() => bench.mayRead({ as: `0x${testKey("alice")}` })).toThrow(TypeError);
+    expect(() => bench.apply({}, BOB)).toThrow(testKey("bob"));
+  });
+
   test("shows why partyOf fails", async () => {
     const bench = await createTestBench({ ...register, partyOf: fail });
     expect(() => bench.apply({})).toThrow("RangeError: no register");
@@ -133,4 +140,17 @@ describe("a simulation", () => {
     );
     expect(Object.keys(results).sort()).toEqual(["ACCESS_DENIED", "ok"]);
   });
+});
+
+test("a simulated upgrade fails if its schema refuses a pending timer, unless that is meant", async () => {
+  const rules = project({
+    "app.ts": `export const app = { apply: (_, { schedule, time }) => void schedule("far", time + 1e9, "expire") };`,
+  });
+  await rules.build();
+  rules.write(`const validate = (value) => (value === "expire" ? { issues: [{ message: "renamed" }] } : { value });
+    export const app = { version: 2, operation: { "~standard": { version: 1, vendor: "test", validate } }, apply: () => 2 };`);
+  const app = await rules.load();
+  const options = { seeds: 1, faults: "none", upgrade: true, operation: () => "file" } as const;
+  await expect(assertSimulation(app, options)).rejects.toThrow('refuses the pending timer "far"');
+  await assertSimulation(app, { ...options, failTimers: true });
 });

@@ -35,6 +35,8 @@ interface ShownCall {
   readonly name: CallName;
   readonly kind: "operation" | "question";
   readonly value: unknown;
+  /** The id of the timer that applies the operation. */
+  readonly timer?: string | undefined;
 }
 
 interface MonitorOptions {
@@ -87,8 +89,8 @@ export class AppMonitor {
       ...own,
       genesis: (data, store) => run(0, (app) => app.genesis?.(data, store)),
       apply(op, context) {
-        const { seq, rid } = context;
-        return run(seq, (app) => app.apply(op, context), { name: { seq, rid }, kind: "operation", value: op });
+        const { seq, rid, timer } = context;
+        return run(seq, (app) => app.apply(op, context), { name: { seq, rid }, kind: "operation", value: op, timer });
       },
       ...(own.query !== undefined && {
         query(question, context) {
@@ -142,8 +144,12 @@ export class AppMonitor {
   /**
    * Runs a call and records its failure. That includes a result that cannot be encoded, which a replica would only log.
    */
-  #runAndRecord<T>({ name, kind, value }: ShownCall, call: () => T): T {
-    const key = keyOf(name);
+  #runAndRecord<T>({ name, kind, value, timer }: ShownCall, call: () => T): T {
+    // No client waits for a timer, so its failure is printed at once.
+    const note = (problem: string): void =>
+      timer === undefined
+        ? this.#note(keyOf(name), problem)
+        : void this.#lines.push(`the timer ${JSON.stringify(timer)} failed, and was rolled back: ${problem}`);
     this.#options.begins(`${kind} ${textOf(value).slice(0, CALL_LENGTH_MAX)}`);
     let result: T;
     try {
@@ -152,11 +158,11 @@ export class AppMonitor {
       const isRefusal = (error as { readonly name?: unknown } | null)?.name === "AppRejection";
       const problem =
         error instanceof DeterminismViolation ? undefined : isRefusal ? refusalProblem(error) : describe(error);
-      if (problem !== undefined) this.#note(key, problem);
+      if (problem !== undefined) note(problem);
       throw error;
     }
     const problem = encodingProblem(result ?? null);
-    if (problem !== undefined) this.#note(key, `it returned ${problem}`);
+    if (problem !== undefined) note(`it returned ${problem}`);
     return result;
   }
 

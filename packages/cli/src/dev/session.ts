@@ -368,6 +368,8 @@ export class DevSession {
     const changed =
       refused.length === 0 ? "none of them newly refused" : `${count(refused.length)} of them newly refused`;
     const text = `; ${plural(now.length, "operation")} replayed from an empty state, ${changed}`;
-    return { text: text + lines.join("") + more, data: { executedAgain: now.length, refusedNow: refused } };
+    const hint =
+      refused.length === 0 ? "" : "\n  A replay waits for no timer, so it may also refuse what relied on one.";
+    return { text: text + lines.join("") + more + hint, data: { executedAgain: now.length, refusedNow: refused } };
   }
 }

@@ -4,6 +4,8 @@
  */
 import {
   atOnce,
+  conforming,
+  rulesAt,
   oldestVersionOf,
   requestId,
   seqNum,
@@ -93,6 +95,22 @@ function brokenInvariant(
   }
 }
 
+/** A cluster refuses the plan of an upgrade after which a pending timer would fail. */
+function refusedTimer(app: Rules, state: PlainState, to: number): Mistake | undefined {
+  for (const { id, payload } of state.due(Infinity, Infinity)) {
+    const operation = decodePayload(payload);
+    try {
+      if (operation.ok) conforming("operation", rulesAt(app, to).operation, operation.value);
+    } catch (error) {
+      const problem =
+        `its schema refuses the pending timer ${JSON.stringify(id)} (${(error as Error).message}), so a cluster would ` +
+        "refuse the plan. Let the new version accept such operations, or pass failTimers: true if they are meant to fail";
+      return { of: "upgrade", id: `version ${to}`, error: problem };
+    }
+  }
+  return undefined;
+}
+
 function failedUpgrade(app: Rules, state: PlainState, to: number): Mistake | undefined {
   while (state.version < to) {
     try {
@@ -114,7 +132,7 @@ function failedUpgrade(app: Rules, state: PlainState, to: number): Mistake | und
  */
 export function replayApplication(
   log: ReadonlyMap<number, AgreedSlot>,
-  { app: shared, genesis, invariant }: Omit<Application, "operation">,
+  { app: shared, genesis, invariant, failTimers = false }: Omit<Application, "operation">,
   bundleOperationsMax: number,
   base = 0,
 ): ReplayedLog {
@@ -132,6 +150,7 @@ export function replayApplication(
       mistake ??= brokenInvariant(invariant, state, header.timestampMs, `${id} in block ${seq}`);
     };
     if (upgradeTo > state.version) {
+      if (!failTimers) mistake ??= refusedTimer(app, state, upgradeTo);
       const failed = failedUpgrade(app, state, upgradeTo);
       mistake ??= failed;
       check(`the upgrade to version ${upgradeTo}`);

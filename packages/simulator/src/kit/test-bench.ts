@@ -256,9 +256,12 @@ class Bench implements TestBench {
   }
 
   upgrade(version: number = versionOf(this.#app), { failTimers = false } = {}): void {
-    if (!Number.isSafeInteger(version) || version <= this.version || version > versionOf(this.#app)) {
+    if (!Number.isSafeInteger(version))
+      throw new TypeError("pass the number of the version first, as in bench.upgrade(2, { failTimers: true })");
+    if (version <= this.version || version > versionOf(this.#app)) {
       const have = `version ${this.version} is in force, and the application's newest is ${versionOf(this.#app)}`;
-      throw new RangeError(`cannot upgrade to version ${version}: ${have}. Set \`version\` and \`oldestVersion\``);
+      const advice = "Build the next version and load the whole folder, or set `version` and `oldestVersion`";
+      throw new RangeError(`cannot upgrade to version ${version}: ${have}. ${advice}`);
     }
     const refused = failTimers ? undefined : refusedTimers(this.#state, rulesAt(this.#app, version).operation);
     if (refused !== undefined) {
@@ -282,9 +285,11 @@ class Bench implements TestBench {
     this.#lastRids.set(signer, ackLow + 1);
     const result = this.#execute([bundle]).at(-1);
     if (result?.status === "ok") return result.value;
+    const isStranger = result?.code === "ACCESS_DENIED" && this.#admitsByParty && !this.mayRead({ as: signer });
+    const advice = `. Let \`genesis\` or an operation give the key ${signer} a party, or pass clients: "open" to the bench`;
     throw new AppRejection(
       result?.code ?? "INTERNAL",
-      result?.message ?? "",
+      (result?.message ?? "") + (isStranger ? advice : ""),
       result?.status === "rejected" ? result.data : {},
     );
   }
