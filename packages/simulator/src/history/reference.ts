@@ -6,6 +6,7 @@ import {
   atOnce,
   conforming,
   rulesAt,
+  rulesFolderOf,
   oldestVersionOf,
   requestId,
   seqNum,
@@ -95,7 +96,7 @@ function brokenInvariant(
   }
 }
 
-/** A cluster refuses the plan of an upgrade after which a pending timer would fail. */
+/** A cluster refuses the plan of a new rules file under which a pending timer would fail. */
 function refusedTimer(app: Rules, state: PlainState, to: number): Mistake | undefined {
   for (const { id, payload } of state.due(Infinity, Infinity)) {
     const operation = decodePayload(payload);
@@ -150,7 +151,7 @@ export function replayApplication(
       mistake ??= brokenInvariant(invariant, state, header.timestampMs, `${id} in block ${seq}`);
     };
     if (upgradeTo > state.version) {
-      if (!failTimers) mistake ??= refusedTimer(app, state, upgradeTo);
+      if (!failTimers && rulesFolderOf(app) !== undefined) mistake ??= refusedTimer(app, state, upgradeTo);
       const failed = failedUpgrade(app, state, upgradeTo);
       mistake ??= failed;
       check(`the upgrade to version ${upgradeTo}`);

@@ -263,7 +263,9 @@ class Bench implements TestBench {
       const advice = "Build the next version and load the whole folder, or set `version` and `oldestVersion`";
       throw new RangeError(`cannot upgrade to version ${version}: ${have}. ${advice}`);
     }
-    const refused = failTimers ? undefined : refusedTimers(this.#state, rulesAt(this.#app, version).operation);
+    // A cluster checks the timers only before it switches to a rules file.
+    const isChecked = !failTimers && rulesFolderOf(this.#app) !== undefined;
+    const refused = isChecked ? refusedTimers(this.#state, rulesAt(this.#app, version).operation) : undefined;
     if (refused !== undefined) {
       const message =
         `the schema of version ${version} refuses ${refused.count} of the pending timers, first ${refused.first}, ` +
