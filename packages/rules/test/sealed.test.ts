@@ -78,6 +78,7 @@ const ANSWERS: Readonly<Record<string, unknown>> = {
     "2030-01-02T03:00:00.000Z",
     Date.UTC(2030, 0, 2, 3) % 1e8,
   ],
+  "{ try { Buffer.alloc(1).fill(1, undefined, -1); } catch (error) { return error.name; } }": "RangeError",
   "`${new Date(0)}`": "Thu Jan 01 1970 00:00:00 GMT+0000",
   "structuredClone(new Map([[0, { at: new Date(0) }]])).get(0).at instanceof Date": true,
   'new Error("x").stack': "Error: x",

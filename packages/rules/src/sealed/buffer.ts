@@ -36,7 +36,18 @@ const withBuffer = ([first, ...rest]: unknown[]): unknown[] => [
   ...rest,
 ];
 
+/** The library would take an end of -1 for 2^32 - 1, and write for minutes. Node refuses such an offset. */
+function withOffsets(args: unknown[]): unknown[] {
+  for (const offset of args.slice(1, 3)) {
+    if (typeof offset === "string" && typeof args[0] === "string") break; // It names the encoding.
+    if (offset !== undefined && !(Number.isSafeInteger(offset) && (offset as number) >= 0))
+      throw new RangeError("the offsets of fill must be integers from 0");
+  }
+  return args;
+}
+
 const { prototype } = Library;
+adapt(prototype, "fill", withOffsets);
 for (const name of ["from", "byteLength"]) adapt(Library, name, decodable);
 for (const name of ["write", "fill"]) adapt(prototype, name, decodable);
 for (const name of ["equals", "copy", "indexOf", "lastIndexOf", "fill"]) adapt(prototype, name, withBuffer);
