@@ -35,21 +35,26 @@ export async function replicaKeyIn(flags: ClientFlags): Promise<LoadedKey | unde
 
 /**
  * Leaves every other failure to the command.
- * @throws NarsesError ACCESS_DENIED when some replicas deny the key and none admits it.
+ * @throws NarsesError ACCESS_DENIED or READ_DENIED when some replicas deny the key and none admits it.
  */
 export async function requireReadAccess(client: AppClient, publicKey: string): Promise<void> {
-  const { accessDenied, denialOf } = await import("@narses/client");
+  const { accessDenied, denialOf, explainReadDenial, READ_DENIED, refusalCodeOf } = await import("@narses/client");
+  const isReadDenial = (error: unknown): boolean => refusalCodeOf(error) === READ_DENIED;
   const isDenial = (error: unknown): boolean =>
     denialOf(error) !== undefined || (error instanceof NarsesError && error.code === "ACCESS_DENIED");
   const probe = (replica: number): Promise<unknown> => client.call(replica, "status", {}, { timeoutMs: PROBE_MS });
   const untilMs = Date.now() + DENIAL_PATIENCE_MS;
+  let errors: readonly unknown[];
   do {
-    const errors = await Promise.any(client.status().connected.map(probe)).then(
+    errors = await Promise.any(client.status().connected.map(probe)).then(
       () => [],
       (failure: AggregateError) => failure.errors as unknown[],
     );
-    if (!errors.some(isDenial)) return;
+    if (!errors.some((error) => isDenial(error) || isReadDenial(error))) return;
     await delay(POLL_MS);
   } while (Date.now() < untilMs);
-  throw accessDenied(client.epochs.current.cluster, publicKey);
+  const { cluster } = client.epochs.current;
+  if (errors.some(isReadDenial))
+    throw new NarsesError(READ_DENIED, explainReadDenial(cluster, publicKey), { publicKey });
+  throw accessDenied(cluster, publicKey);
 }

@@ -4,6 +4,7 @@ import {
   NarsesError,
   replicaId,
   assertNever,
+  toHex,
   verdict,
   type ClientId,
   type KeyRange,
@@ -98,6 +99,7 @@ export class ConnectedClient implements AppClient {
     this.#calls = new Calls({
       membership,
       access: this.#access,
+      publicKey: toHex(this.publicKey),
       links: this.#links,
       timers: options.timers,
       timeoutMs: options.timeouts.callMs,

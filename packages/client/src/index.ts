@@ -12,8 +12,9 @@ export {
   denialOf,
   PROOF_REQUIRED,
   proveAccess,
+  READ_DENIED,
 } from "./connection/access-proof.ts";
-export { accessDenied, explainDenial } from "./connection/access.ts";
+export { accessDenied, explainDenial, explainReadDenial } from "./connection/access.ts";
 export type { AppClient, With } from "./app-client.ts";
 export type { Client, ClientStatus } from "./client-api.ts";
 export type { SubscribedEvent, SubscribeOptions, Subscription } from "./events/subscription.ts";
@@ -108,6 +109,7 @@ export {
   LIVE_STREAM_QUESTIONS_MAX,
   WAITING_READS_MAX,
   type Asker,
+  type KeyCheck,
   type LiveAnswer,
   type LiveChange,
   type LiveRequest,
@@ -131,6 +133,7 @@ export {
   FOLLOW_CALL,
   FOLLOW_WAIT_MS_MAX,
   MARK_CALL,
+  refusalCodeOf,
   type FollowAnswer,
   type FollowQuestion,
 } from "./blocks/follow-call.ts";

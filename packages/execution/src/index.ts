@@ -47,4 +47,5 @@ export { keyHoldersIn } from "./sessions/key-counts.ts";
 export { isolated, withOwnGlobals } from "./executor/globals.ts";
 export { noteReloader } from "./guard/fresh.ts";
 export { needsParty, partyIn, type PartyVerdict } from "./executor/party.ts";
+export { limitsReaders, mayReadIn } from "./executor/reader.ts";
 export { hasWithdrawn, isVoid } from "./reconfiguration/withdrawals.ts";

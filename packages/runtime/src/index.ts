@@ -1,4 +1,5 @@
 /** @narses/runtime: one replica on ports. It opens no files or sockets, so a simulator can run it. */
+export { RecentReaders } from "./access/recent-readers.ts";
 export { CallError } from "./base/call-error.ts";
 export type { Codec, Effect, Input, LogRecord, OrderingEngine, Recovered } from "./base/port.ts";
 export { systemScheduler, type Scheduler, type Timer } from "./base/scheduler.ts";

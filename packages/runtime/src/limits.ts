@@ -454,6 +454,8 @@ export const BLOCK_REPORT_REPEAT_TICKS = 500;
 /** The number of its latest block hashes that a replica compares reports with. A report of an older block is ignored. */
 export const COMPARED_HASHES_KEPT = 4_096;
 
+/** A replica remembers this many of the keys that have read from it, for the preflight check of a plan. */
+export const RECENT_READERS_MAX = 500;
 /** A replica remembers the parties of this many keys. It asks `partyOf` again for any other. */
 export const PARTY_KEYS_MAX = 32_768;
 /** Milliseconds after which a replica ends a `partyOf` that runs for a connection or a new bundle. The key is refused. */

@@ -51,6 +51,8 @@ export interface ReplicaParts {
   readonly calls?: Readonly<Record<string, (params: unknown) => unknown>>;
   /** The public keys, in hex, of joining replicas that may read before they are members. */
   readonly guests?: { has(key: string): boolean };
+  /** Is notified of each proven key that makes a call which only a reader may make. */
+  readonly recentReaders?: { note(key: string): void };
   /** Lists the plans that wait in the host's mailbox. It may read the state. */
   readonly plans?: () => readonly WaitingPlan[];
   /** Called after each block is executed, while the state is exactly the state after that block. */

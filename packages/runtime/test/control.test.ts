@@ -66,6 +66,7 @@ function setUp(options: SetUp = {}): {
     cluster: tools.cluster,
     isReplica: () => false,
     judge: () => "admitted" as const,
+    judgeReading: () => "admitted" as const,
     forget: () => undefined,
   };
   const parts = { ...tools, self: replicaId(0), hasher, verifyingKey };

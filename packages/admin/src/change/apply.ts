@@ -270,7 +270,8 @@ async function stillBehind(members: readonly number[], { client, timeoutMs, sign
     signal.throwIfAborted();
     const results = await Promise.allSettled([...behind].map(ask));
     // The new epoch does not let this client ask, and a quorum has told it so.
-    const isDenied = ({ reason }: PromiseRejectedResult): boolean => (reason as NarsesError).code === "ACCESS_DENIED";
+    const isDenied = ({ reason }: PromiseRejectedResult): boolean =>
+      ["ACCESS_DENIED", "READ_DENIED"].includes((reason as NarsesError).code);
     if (results.some((result) => result.status === "rejected" && isDenied(result))) return [];
   }
   return [...behind];

@@ -4,6 +4,7 @@
  */
 import {
   ACCESS_DENIED,
+  READ_DENIED,
   AUTHENTICATE_CALL,
   challengeOf,
   proveAccess,
@@ -163,7 +164,8 @@ export async function openAsker(
       const { data: ready } = readiness.safeParse(value);
       if (ready === undefined) {
         const { message = "its answer cannot be read", code } = refusal.safeParse(value).data ?? {};
-        return { replica, problem: message, isDenied: code === ACCESS_DENIED || challengeOf(value) !== undefined };
+        const isDenied = code === ACCESS_DENIED || code === READ_DENIED || challengeOf(value) !== undefined;
+        return { replica, problem: message, isDenied };
       }
       return { replica, ready, aheadMs: [ready.wallMs - atMs, ready.wallMs - sentMs] };
     },

@@ -25,7 +25,8 @@ async function decidingText(client: AppClient, signal: AbortSignal): Promise<str
       if (decided !== undefined) return (decided.operation as ClusterChange).config;
     }
   } catch (error) {
-    if (!(error instanceof NarsesError) || !["BLOCKS_PRUNED", "ACCESS_DENIED"].includes(error.code)) throw error;
+    if (!(error instanceof NarsesError) || !["BLOCKS_PRUNED", "ACCESS_DENIED", "READ_DENIED"].includes(error.code))
+      throw error;
   }
   return undefined;
 }

@@ -7,6 +7,7 @@
  * waits for its block, so its time says nothing about the source. The source then stays until it holds a block back.
  */
 import { NarsesError, type Block } from "@narses/core";
+import { ENDS_READING } from "../connection/access-proof.ts";
 import type { CallOptions } from "../connection/calls.ts";
 import type { Epochs } from "../epochs/epochs.ts";
 import { SourceRanking } from "../sources/ranking.ts";
@@ -34,6 +35,8 @@ export interface BlockFeedOptions {
   readonly timers: Timers;
   /** True if the reader ends at a missing block. A mirror that may go on with a snapshot does not. */
   readonly endsAtGap?: boolean;
+  /** Called when the client has closed or may not read, even if nobody waits for a block then. */
+  readonly onEnded?: (reason: Error) => void;
   /** Called when a source is replaced because it sent a wrong block. */
   readonly onInvalid?: (replica: number, problem: string) => void;
 }
@@ -157,8 +160,10 @@ export class BlockFeed {
     try {
       return await this.#options.call(replica, FOLLOW_CALL, question, options);
     } catch (error) {
-      const isFinal = error instanceof NarsesError && (error.code === "CLOSED" || error.code === "ACCESS_DENIED");
-      if (isFinal) this.close(error);
+      if (error instanceof NarsesError && ENDS_READING.includes(error.code)) {
+        this.close(error);
+        this.#options.onEnded?.(error);
+      }
       throw error;
     }
   }

@@ -12,8 +12,12 @@ import { DOMAIN } from "@narses/wire";
 export const AUTHENTICATE_CALL = "authenticate";
 /** The code of a refusal on a connection that has not proved a key. The refusal of a call carries the `challenge`. */
 export const PROOF_REQUIRED = "PROOF_REQUIRED";
-/** The code of a refusal on a connection whose key may not read. */
+/** The code of a refusal on a connection whose key the cluster does not admit. */
 export const ACCESS_DENIED = "ACCESS_DENIED";
+/** The code of a refused read on a connection whose key may still submit and ask. */
+export const READ_DENIED = "READ_DENIED";
+/** A call that fails with one of these codes would fail at every replica, so a reader stops asking. */
+export const ENDS_READING: readonly string[] = ["CLOSED", ACCESS_DENIED, READ_DENIED];
 
 /** A challenge has exactly this many bytes. A client signs no other. */
 export const CHALLENGE_BYTES = 32;

@@ -23,7 +23,7 @@ export interface AccessOptions {
   readonly options: Pick<ResolvedOptions, "key" | "transport" | "timers" | "timeouts" | "logger" | "callsOnly">;
   /** Sends a control call at once. */
   readonly call: (replica: ReplicaId, method: string, params: unknown) => Promise<unknown>;
-  /** Makes a call that only a reader may make. */
+  /** Makes a call that only an admitted key may make. */
   readonly probe: (replica: ReplicaId) => Promise<unknown>;
   /** The replica has accepted the proof. Bundles that it refused before can be sent again. */
   readonly onProven: (replica: ReplicaId) => void;
@@ -130,6 +130,12 @@ export function explainDenial(cluster: ClusterConfig, publicKey: string): string
     return `${refusal}: the application does not admit it. Use the key of a member, or have this key added as a member. If it admits nobody, see operate/access.md in the manual`;
   }
   return `${refusal}: it is not listed. Use a listed key, or have this one admitted with "cluster plan --admit KEY"`;
+}
+
+/** Explains why a key with a party may not read, and what to do about it. */
+export function explainReadDenial({ name }: ClusterConfig, publicKey: string): string {
+  const refusal = `key ${publicKey} may submit to cluster "${name}" and ask it, but gets only its own results and receipts`;
+  return `${refusal}. Ask a question instead, or use a key that the application's mayRead admits; see operate/parties.md in the manual`;
 }
 
 /** Builds the ACCESS_DENIED error for a key that may not read the cluster. */

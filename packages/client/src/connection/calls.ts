@@ -1,11 +1,14 @@
 /** Makes control calls. One replica answers each call, so an answer is only as trustworthy as that replica. */
 import { NarsesError, type ReplicaId } from "@narses/core";
 import { CALL_RESULT_BYTES_MAX, PAYLOAD_LIMITS, decodePayload, encodePayload } from "@narses/wire";
-import { challengeOf } from "./access-proof.ts";
-import type { Access } from "./access.ts";
+import { refusalCodeOf } from "../blocks/follow-call.ts";
+import { challengeOf, READ_DENIED } from "./access-proof.ts";
+import { explainReadDenial, type Access } from "./access.ts";
 import type { Links } from "./links.ts";
+import { READ_PROBE_CALL, ReadRefusals } from "./read-refusals.ts";
 import type { Membership } from "../cluster/membership.ts";
 import { checkTimeoutMs } from "../options.ts";
+import { untilAborted } from "../support/abort.ts";
 import { createTimed, type Timed } from "../support/pending.ts";
 import { clip } from "../support/text.ts";
 import { TIMER_MS_MAX, type Timers } from "../support/timers.ts";
@@ -44,6 +47,8 @@ export interface CallsOptions {
   readonly membership: Membership;
   readonly links: Links;
   readonly access: Pick<Access, "prove" | "onRefused">;
+  /** The client's key in hex. */
+  readonly publicKey: string;
   readonly timers: Timers;
   readonly timeoutMs: number;
   /** The maximum number of unanswered calls. */
@@ -52,6 +57,7 @@ export interface CallsOptions {
 
 export class Calls {
   readonly #options: CallsOptions;
+  readonly #readRefusals: ReadRefusals;
   readonly #waiting = new Map<number, Call>();
   /** The number of unanswered calls that count towards `max`. */
   #open = 0;
@@ -59,6 +65,8 @@ export class Calls {
 
   constructor(options: CallsOptions) {
     this.#options = options;
+    const probe = (replica: ReplicaId): Promise<unknown> => this.#send(replica, READ_PROBE_CALL, {}, {});
+    this.#readRefusals = new ReadRefusals({ membership: options.membership, probe });
   }
 
   get size(): number {
@@ -89,9 +97,22 @@ export class Calls {
   /**
    * Makes a call that does not count towards the limit. The client uses it for its own calls, which are bounded
    * elsewhere.
-   * @throws NarsesError TIMEOUT, NOT_CONNECTED, CALL_FAILED or CLOSED.
+   * @throws NarsesError TIMEOUT, NOT_CONNECTED, CALL_FAILED, READ_DENIED or CLOSED.
    */
   async ask(replica: ReplicaId, method: string, params: unknown, options: CallOptions): Promise<unknown> {
+    try {
+      return await this.#send(replica, method, params, options);
+    } catch (error) {
+      if (refusalCodeOf(error) !== READ_DENIED) throw error;
+      const confirming = this.#readRefusals.isConfirmed();
+      if (!(await (options.signal === undefined ? confirming : untilAborted(confirming, options.signal)))) throw error;
+      const { membership, publicKey } = this.#options;
+      const data = { ...(error as NarsesError).data, publicKey };
+      throw new NarsesError(READ_DENIED, explainReadDenial(membership.cluster, publicKey), data);
+    }
+  }
+
+  async #send(replica: ReplicaId, method: string, params: unknown, options: CallOptions): Promise<unknown> {
     const { links, membership, timers } = this.#options;
     const usualMs = checkTimeoutMs("timeoutMs", options.timeoutMs ?? this.#options.timeoutMs);
     const isDownload = options.timeoutMs === undefined && hasLargeAnswer(method, params);

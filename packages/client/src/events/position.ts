@@ -2,6 +2,7 @@
 import { NarsesError, originOf, traitsOf } from "@narses/core";
 import type { AppClient } from "../app-client.ts";
 import { MARK_CALL } from "../blocks/follow-call.ts";
+import { ENDS_READING } from "../connection/access-proof.ts";
 import type { Epochs } from "../epochs/epochs.ts";
 import { untilAborted } from "../support/abort.ts";
 import { Signal } from "../support/signal.ts";
@@ -61,7 +62,7 @@ async function exists(
   const below = new Set<number>();
   const ask = async (replica: number, method: string, params: object): Promise<Record<string, unknown>> => {
     const answer = await client.call(replica, method, params).catch((error: unknown) => {
-      if (!(error instanceof NarsesError) || error.code === "CLOSED" || error.code === "ACCESS_DENIED") throw error;
+      if (!(error instanceof NarsesError) || ENDS_READING.includes(error.code)) throw error;
     });
     return { ...(answer as object) };
   };

@@ -292,6 +292,7 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
     } catch (error) {
       reporter.problem = error instanceof Error ? error.message : String(error);
       Object.assign(reporter, lackOf(error));
+      if (error instanceof NarsesError && error.code === "READ_DENIED") this.end(error);
       const closed = this.#parts.closed();
       // A deliberate close ends the subscription quietly. If the client stopped itself, the subscriber gets the error.
       if (closed !== undefined)

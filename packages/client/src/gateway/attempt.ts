@@ -89,7 +89,8 @@ export class Attempt {
     if (status > 500 || status === 429 || code === "KEY_NEEDED")
       return this.lost(`${answered}: ${message}`, { status, code });
     const text = `the gateway at ${this.url} ${answered}: ${message}`;
-    if (code === "ACCESS_DENIED" && field === "key") return new NarsesError(code, text, { status, code });
+    if ((code === "ACCESS_DENIED" || code === "READ_DENIED") && field === "key")
+      return new NarsesError(code, text, { status, code });
     return new NarsesError(code === "POSITION_INVALID" ? code : "CALL_FAILED", text, { status, code });
   }
 

@@ -11,6 +11,8 @@ import { untilNextPoll } from "./tab.ts";
 
 const RETRY_MS = 500;
 const PAGE_EVENTS = 1_000;
+/** A stream that fails with one of these codes keeps it. */
+const OWN_FAILURES = ["POSITION_INVALID", "ACCESS_DENIED", "READ_DENIED"] as const;
 
 interface Page {
   readonly events: readonly GatewayEvent[];
@@ -31,10 +33,7 @@ async function* fromStream({ events }: Stream, position: Position): AsyncGenerat
       | (GatewayEvent & { code?: string; message?: string })
       | null;
     if (fields.get("event") === "failure")
-      throw new NarsesError(
-        data?.code === "POSITION_INVALID" || data?.code === "ACCESS_DENIED" ? data.code : "UNAVAILABLE",
-        String(data?.message),
-      );
+      throw new NarsesError(OWN_FAILURES.find((code) => code === data?.code) ?? "UNAVAILABLE", String(data?.message));
     if (data !== null) yield data;
     const id = fields.get("id");
     if (id !== undefined) position.query = after(id);

@@ -48,6 +48,15 @@ export interface Asker {
   readonly isForwarded: boolean;
 }
 
+/** Says for what, and against which state, a mirror checks a key. */
+export interface KeyCheck {
+  /** The key wants events or the receipts of others, and not only the answers to its own requests. */
+  readonly isReading?: boolean;
+  /** The mirror first catches up with the cluster. */
+  readonly isLatest?: boolean;
+  readonly atLeastSeq?: number;
+}
+
 export interface LiveRequest extends Asker {
   /** The encoded questions. */
   readonly questions: readonly Uint8Array[];

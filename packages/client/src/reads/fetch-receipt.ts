@@ -62,7 +62,10 @@ const answerOf = (error: unknown): { readonly code?: unknown; readonly message?:
   error instanceof NarsesError ? (error.data["answer"] as object | undefined) : undefined;
 const codeOf = (error: unknown): unknown => answerOf(error)?.code;
 
-/** @throws NarsesError UNAVAILABLE. If f + 1 replicas refuse for the same reason, `data.reason` is their code. */
+/**
+ * @throws NarsesError UNAVAILABLE. If f + 1 replicas refuse for the same reason, `data.reason` is their code.
+ * @throws NarsesError READ_DENIED if the client's key may not read, and has not signed the operation.
+ */
 export async function fetchReceipt(source: ReceiptSource, place: ReceiptPlace): Promise<Receipt> {
   const { epochs, timers, timeoutMs, ask } = source;
   const { seq } = place;
@@ -110,6 +113,7 @@ export async function fetchReceipt(source: ReceiptSource, place: ReceiptPlace): 
   const isShared = (error: unknown): boolean =>
     codeOf(error) !== undefined && errors.filter((other) => codeOf(other) === codeOf(error)).length >= quorums.weak;
   const shared = errors.find(isShared);
+  if (shared instanceof NarsesError && shared.code === "READ_DENIED") throw shared;
   const cause = (shared ?? errors[0]) as Error | undefined;
   const why = (answerOf(shared)?.message ?? cause?.message ?? "too few replicas answered in time") as string;
   const message = `there is no receipt for ${params.of} ${params.index} of block ${seq}: ${why}`;

@@ -3,6 +3,7 @@
  * enough. If a replica is slow, the client also asks the next one, and takes the first valid proof.
  */
 import { NarsesError, type ReplicaId } from "@narses/core";
+import { ENDS_READING } from "../connection/access-proof.ts";
 import type { VerifiedRange } from "../verify/range-receipt.ts";
 import type { VerifiedState } from "../verify/state-receipt.ts";
 import type { Timers } from "../support/timers.ts";
@@ -72,7 +73,7 @@ function lacks(
 
 /**
  * Asks one replica. Returns the proven state, or the reason why the answer is unusable.
- * @throws NarsesError CLOSED if the client is closed.
+ * @throws NarsesError CLOSED if the client is closed, and READ_DENIED if its key may not read.
  */
 async function proofOf<State extends VerifiedBlockState>(
   options: StaleReadOptions<State>,
@@ -92,7 +93,7 @@ async function proofOf<State extends VerifiedBlockState>(
       ? { ...state, consistency: "stale", receipt: bytes }
       : `replica ${replica}: ${problem}`;
   } catch (error) {
-    if (error instanceof NarsesError && error.code === "CLOSED") throw error;
+    if (error instanceof NarsesError && ENDS_READING.includes(error.code)) throw error;
     if (error instanceof NarsesError && error.code === "RECEIPT_INVALID") onInvalid(replica, error.message);
     return `replica ${replica}: ${error instanceof Error ? error.message : String(error)}`;
   }

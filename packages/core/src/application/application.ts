@@ -219,7 +219,7 @@ export interface Caller {
 export interface QuestionContext extends QueryContext {
   /**
    * Returns the client that asks. Only ordered questions are signed, so a fast read that calls this is ordered instead.
-   * It keeps nothing secret, because every key that may read the cluster can read the whole state.
+   * It keeps nothing secret from a key that may read, so let `mayRead` admit only servers.
    *
    * @example
    * query: (_question, { store, caller }) => store.get(`balance/${toHex(caller().publicKey)}`) ?? 0
@@ -303,16 +303,19 @@ export interface Application<
    * Decides whether a key may read, in a cluster with `reads: "application"`. An admitted key can read everything.
    * Each replica calls this on its own state, and again whenever that state has changed. Only `true` admits the key.
    *
+   * If the cluster admits by party, it is asked only about keys that have one, and its context has the `membership`. A
+   * key that it refuses still submits and asks, and gets only its own results and receipts.
+   *
    * @example
    * mayRead: (publicKey, { store }) => store.get(`member/${toHex(publicKey)}`) !== undefined
    */
-  mayRead?(publicKey: Uint8Array, context: QueryContext): boolean;
+  mayRead?(publicKey: Uint8Array, context: QueryContext & Pick<OperationContext, "membership">): boolean;
   /**
    * Names the party of a key, in a cluster with `--clients application`. A key without a party can neither submit, ask nor
    * read, and a party's keys share its time and its sessions. The name has at most 64 characters.
    *
-   * It runs before each bundle, so it must be deterministic like `apply`. It has 500 units of work, and replaces `mayRead`.
-   * The `membership` lets it admit the keys that approve a reconfiguration.
+   * It runs before each bundle, so it must be deterministic like `apply`. It has 500 units of work. The
+   * `membership` lets it admit the keys that approve a reconfiguration. Without `mayRead`, all of its keys read everything.
    *
    * @example
    * partyOf: (publicKey, { store }) => keys.get(store, toHex(publicKey))?.party

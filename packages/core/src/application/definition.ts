@@ -9,7 +9,6 @@ import {
   type Application,
   type OperationContext,
   type OrderedStore,
-  type QueryContext,
   type QuestionContext,
 } from "./application.ts";
 import { atOnce } from "./synchronous.ts";
@@ -24,7 +23,7 @@ export interface Definition<Op, Result, Question, Answer, OpInput = Op> {
   /** See {@link Application.upgrade}. */
   upgrade?(store: OrderedStore, version: number): void;
   /** See {@link Application.mayRead}. */
-  mayRead?(publicKey: Uint8Array, context: QueryContext): boolean;
+  mayRead?(...asked: Parameters<NonNullable<Application["mayRead"]>>): boolean;
   /** See {@link Application.partyOf}. */
   readonly partyOf?: NonNullable<Application["partyOf"]>;
   /** See {@link Application.notices}. */

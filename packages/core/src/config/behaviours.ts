@@ -43,7 +43,13 @@ interface Voting {
   readonly endsWorkWithTerm: boolean;
 }
 
-export interface Behaviours extends Executing, Voting {}
+/** These decide what a replica or a gateway shows to a key. They change no block. */
+interface Serving {
+  /** If the cluster admits by party and its rules have `mayRead`, a party alone does not let a key read. */
+  readonly asksMayReadAmongParties: boolean;
+}
+
+export interface Behaviours extends Executing, Voting, Serving {}
 
 export function behavioursOf({ executionVersion = 1, eventsOnce = false, idempotencyMs = 0 }: Deciding): Behaviours {
   const hasVersion2 = executionVersion >= 2;
@@ -62,6 +68,7 @@ export function behavioursOf({ executionVersion = 1, eventsOnce = false, idempot
     checksBundlesOfBatches: hasVersion2,
     limitsPipeline: hasVersion2,
     endsWorkWithTerm: hasVersion2,
+    asksMayReadAmongParties: executionVersion >= 3,
   };
 }
 

@@ -36,7 +36,7 @@ export interface Admins {
  * Which keys may read, besides those of the current replicas.
  * - "listed": the keys in `clientKeys`.
  * - "application": the keys that `mayRead` of the state machine admits. With `clients: "listed"`, a key must also be
- *   in `clientKeys`. With the parameter `admitsByParty`, `partyOf` decides instead.
+ *   in `clientKeys`. With the parameter `admitsByParty`, a key needs a party, and `mayRead` is optional.
  */
 export type ReadRestriction = "listed" | "application";
 

@@ -161,7 +161,8 @@ export interface Parameters {
   /**
    * The version of the way in which Narses executes blocks. New clusters have version 3. Since version 2, every large
    * request that fails its schema gets the same result. A primary can neither keep deferring an operation, nor hold a
-   * signed one back until its idempotency key has expired. Version 3 ties each step of a plan to the one before it.
+   * signed one back until its idempotency key has expired. Version 3 ties each step of a plan to the one before it,
+   * and lets `mayRead` decide which keys of a party may read.
    */
   readonly executionVersion?: number;
   /**

@@ -37,6 +37,7 @@ export const ERROR_CODES = [
   // `connectGateway` it means that no receipt settles the operation, and the gateway can still have it executed.
   "IN_DOUBT",
   "ACCESS_DENIED", // the cluster restricts reading, and its replicas do not admit the client's key
+  "READ_DENIED", // the key may submit and ask, but `mayRead` does not let it see blocks, state, events or others' receipts
   "BLOCKS_MISSING", // the replica has not fetched that block yet after a state transfer
   "BLOCKS_PRUNED", // the replica has pruned that block
   "CALL_FAILED", // a replica answered a control call with an error

@@ -68,6 +68,7 @@ const EXIT_OF_CODE: Readonly<Record<NarsesError["code"], Exit>> = {
   KEY_PASSPHRASE: EXIT.setup,
   KEY_EXISTS: EXIT.setup,
   ACCESS_DENIED: EXIT.setup,
+  READ_DENIED: EXIT.setup,
   PORT_IN_USE: EXIT.setup,
   DATA_DIR_LOCKED: EXIT.setup,
   DATA_DIR_FOREIGN: EXIT.setup,

@@ -7,6 +7,7 @@ import { NarsesError, type Logger } from "@narses/core";
 import {
   acceptSnapshotHead,
   ACCESS_DENIED,
+  READ_DENIED,
   openSnapshot,
   systemTimers,
   type Client,
@@ -23,7 +24,7 @@ import { pause } from "./pause.ts";
 import type { Learning } from "./readiness.ts";
 
 /** The codes with which a replica refuses a snapshot: it has no checkpoint yet, or this key may not read the state. */
-const GIVES_NONE: ReadonlySet<unknown> = new Set(["UNAVAILABLE", "NOT_ALLOWED", ACCESS_DENIED]);
+const GIVES_NONE: ReadonlySet<unknown> = new Set(["UNAVAILABLE", "NOT_ALLOWED", ACCESS_DENIED, READ_DENIED]);
 
 /**
  * The members may get a preflight check later than the joining replica, so denials count only after this many rounds.

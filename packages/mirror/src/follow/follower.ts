@@ -67,6 +67,7 @@ export class Follower {
       get endsAtGap() {
         return !options.maySkipBlocks();
       },
+      onEnded: (reason: Error) => this.stop(reason),
       onInvalid: (replica: number, problem: string) =>
         logger.warn({ replica }, `replica ${replica} is faulty: ${problem}`),
     };

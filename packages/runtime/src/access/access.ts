@@ -1,10 +1,18 @@
 /**
  * Tracks which key each client connection has proved, in a cluster that restricts reading. A proof only establishes
- * the key. Whether that key may read is decided again for every answer, so a key loses access as soon as this replica
- * learns of it.
+ * the key. Whether that key is admitted, and whether it may read, is decided again for every answer. A key therefore
+ * loses access as soon as this replica learns of it.
  */
 import { toHex, type Bundle, type ClientConnection, type ClientId } from "@narses/core";
-import { ACCESS_DENIED, accessSigningInput, CHALLENGE_BYTES, explainDenial, PROOF_REQUIRED } from "@narses/client";
+import {
+  ACCESS_DENIED,
+  accessSigningInput,
+  CHALLENGE_BYTES,
+  explainDenial,
+  explainReadDenial,
+  PROOF_REQUIRED,
+  READ_DENIED,
+} from "@narses/client";
 import { clientIdOf } from "@narses/wire";
 import * as z from "zod";
 import { ACCESS_SWEEP_TICKS } from "../limits.ts";
@@ -14,10 +22,13 @@ import { CallError } from "../base/call-error.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import type { Readers } from "./readers.ts";
 
-export type AccessParts = Pick<ReplicaParts, "self" | "cluster" | "clusterId" | "hasher" | "verifyingKey">;
+export type AccessParts = Pick<
+  ReplicaParts,
+  "self" | "cluster" | "clusterId" | "hasher" | "verifyingKey" | "recentReaders"
+>;
 
 export interface AccessSources {
-  readonly readers: Pick<Readers, "cluster" | "judge" | "forget" | "isReplica">;
+  readonly readers: Pick<Readers, "cluster" | "judge" | "judgeReading" | "forget" | "isReplica">;
   readonly connections: Pick<ClientConnections, "offence" | "forget">;
   readonly counters: Pick<Counters, "signaturesVerified">;
 }
@@ -32,6 +43,11 @@ type RevocationListener = (connection: ClientConnection, refusal: CallError) => 
 const bytesOf = (length: number): z.ZodType<Uint8Array> =>
   z.instanceof(Uint8Array).refine((bytes) => bytes.length === length, `must have ${length} bytes`);
 const proofParams = z.strictObject({ publicKey: bytesOf(32), signature: bytesOf(64) });
+
+function undecided(judge: "partyOf" | "mayRead"): CallError {
+  const problem = `this replica cannot decide now whether the key may read: it is catching up, or ${judge} failed`;
+  return new CallError("UNAVAILABLE", `${problem}. Ask another replica, or use the key of a replica`);
+}
 
 export class Access {
   readonly #parts: AccessParts;
@@ -62,11 +78,12 @@ export class Access {
 
   mayRead(connection: ClientConnection): boolean {
     if (!this.isRestricted) return true;
-    const identity = this.#identities.get(connection);
-    return identity !== undefined && this.#sources.readers.judge(identity.key) === "admitted";
+    const { readers } = this.#sources;
+    const key = this.#identities.get(connection)?.key;
+    return key !== undefined && readers.judge(key) === "admitted" && readers.judgeReading(key) === "admitted";
   }
 
-  /** Returns why the connection may not read, or undefined if it may. */
+  /** Returns why the connection is not admitted, or undefined if it is. */
   refusal(connection: ClientConnection): CallError | undefined {
     if (!this.isRestricted) return undefined;
     const { readers } = this.#sources;
@@ -78,9 +95,29 @@ export class Access {
       const { cluster } = readers;
       return new CallError(ACCESS_DENIED, explainDenial(cluster, identity.key), { epoch: cluster.epoch });
     }
-    const judge = readers.cluster.parameters.admitsByParty === true ? "partyOf" : "mayRead";
-    const problem = `this replica cannot decide now whether the key may read: it is catching up, or ${judge} failed`;
-    return new CallError("UNAVAILABLE", `${problem}. Ask another replica, or use the key of a replica`);
+    return undecided(readers.cluster.parameters.admitsByParty === true ? "partyOf" : "mayRead");
+  }
+
+  /** Returns why an admitted connection gets only its own results, or undefined if it may read everything. */
+  readRefusal(connection: ClientConnection): CallError | undefined {
+    const key = this.#identities.get(connection)?.key;
+    if (key === undefined) return this.refusal(connection);
+    const { readers } = this.#sources;
+    const verdict = readers.judgeReading(key);
+    if (verdict === "admitted") return undefined;
+    if (verdict === "unknown") return undecided("mayRead");
+    return new CallError(READ_DENIED, explainReadDenial(readers.cluster, key));
+  }
+
+  /** Returns why an admitted connection may not see the results of this client, or undefined if it may. */
+  resultsRefusal(connection: ClientConnection, client: ClientId | undefined): CallError | undefined {
+    return client !== undefined && this.hasProved(connection, client) ? undefined : this.readRefusal(connection);
+  }
+
+  /** Records that the connection makes a call which only a reader may make. */
+  noteReading(connection: ClientConnection): void {
+    const key = this.#identities.get(connection)?.key;
+    if (key !== undefined) this.#parts.recentReaders?.note(key);
   }
 
   /** Decides on a new call or bundle, like `refusal`. A connection that passes is watched from then on. */
@@ -90,10 +127,13 @@ export class Access {
     return refusal;
   }
 
-  /** Decides like `admit`, but also lets an administrator's own reconfigurations pass. */
+  /**
+   * Decides like `admit`, but also lets an administrator's own reconfigurations pass. Only a reader may carry the bundle
+   * of another key, because whoever sends a bundle gets its results.
+   */
   admitBundle(connection: ClientConnection, bundle: Bundle): CallError | undefined {
     const refusal = this.admit(connection);
-    if (refusal === undefined) return undefined;
+    if (refusal === undefined) return this.resultsRefusal(connection, bundle.client);
     const isOwn = this.appliesPlans(connection) && this.actsAs(connection, bundle.client);
     if (isOwn && bundle.operations.every(({ kind }) => kind === "change")) return undefined;
     this.noteRefused(connection);

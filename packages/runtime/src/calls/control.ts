@@ -46,6 +46,7 @@ import { HAND_OVER_CALL } from "../epochs/hand-over-call.ts";
 import { CallError } from "../base/call-error.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import { traceCalls, type TraceCallOptions } from "./trace-calls.ts";
+import type { Attest } from "../replies/attest.ts";
 import type { Events } from "../replies/events.ts";
 import type { Followers } from "../replies/followers.ts";
 import { EVENT_WAIT_MS_MAX } from "../limits.ts";
@@ -85,7 +86,7 @@ export interface ControlOptions extends TraceCallOptions, ServingOptions {
   readonly archiveMark: Pick<ArchiveMark, "report">;
   readonly events: Pick<Events, "read">;
   readonly followers: Pick<Followers, "answer">;
-  readonly attest: (params: unknown) => Promise<Uint8Array>;
+  readonly attest: Attest;
   readonly mark: Reads["mark"];
   /** The chain of epochs. It is absent if the cluster has a single epoch. */
   readonly epochs?: Pick<Epochs, "linksAfter" | "current"> | undefined;
@@ -247,9 +248,11 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
     [MARK_CALL, () => options.mark()],
     [
       ATTEST_CALL,
-      (params) => {
+      (params, connection) => {
         requireState(options);
-        return unlessDiverged(options, () => options.attest(params));
+        const refusalFor = (signer: ClientId | undefined): CallError | undefined =>
+          access.resultsRefusal(connection, signer);
+        return unlessDiverged(options, () => options.attest(params, refusalFor));
       },
     ],
     ...traceCalls(options),

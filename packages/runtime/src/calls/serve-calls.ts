@@ -1,6 +1,6 @@
-/** Serves control calls within their bounds, and only the public ones to connections that may not read. */
+/** Serves control calls within their bounds, and to each connection only those that its key may make. */
 import { describeError, NarsesError, type ClientConnection, type Logger } from "@narses/core";
-import { AUTHENTICATE_CALL, EPOCHS_CALL, FOLLOW_CALL, MARK_CALL } from "@narses/client";
+import { ATTEST_CALL, AUTHENTICATE_CALL, EPOCHS_CALL, FOLLOW_CALL, MARK_CALL } from "@narses/client";
 import { decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
 import * as z from "zod";
 import {
@@ -25,7 +25,7 @@ import type { EpochCheck } from "../access/epoch-check.ts";
 import { HAND_OVER_CALL } from "../epochs/hand-over-call.ts";
 import { CallError } from "../base/call-error.ts";
 
-/** The only calls that a connection may make without read access. Every other name is refused, also one added later. */
+/** The only calls that a connection may make without being admitted. Every other name is refused, also one added later. */
 const PUBLIC_CALLS: ReadonlySet<string> = new Set([
   // A connection proves its key with this call. The answer is empty.
   AUTHENTICATE_CALL,
@@ -36,6 +36,19 @@ const PUBLIC_CALLS: ReadonlySet<string> = new Set([
   // An approver proves its key in this call. It may be the key of a joining replica, which is no reader yet.
   "plans",
 ]);
+
+/** An admitted key that may not read can also make these calls. Every other name is refused, also one added later. */
+const OWN_CALLS: ReadonlySet<string> = new Set([
+  // It answers only about the sessions of the connection's key.
+  "session",
+  // The application answers these two questions.
+  "read",
+  "app-query",
+  // It checks who has signed the operation.
+  ATTEST_CALL,
+]);
+
+const needsReader = ({ method }: Call): boolean => !PUBLIC_CALLS.has(method) && !OWN_CALLS.has(method);
 
 /** An administrator needs these calls to apply a plan, and may make them whatever the application says. */
 const PLAN_CALLS: ReadonlySet<string> = new Set(["status", "session", "ready", "rehearse"]);
@@ -54,7 +67,7 @@ export interface ServingOptions {
   readonly codec: Pick<Codec, "encodeToClient">;
   /** Absent only on a joining replica, which serves no data. */
   readonly access?: Pick<Access, "admit" | "refusal" | "onRevoked"> &
-    Partial<Pick<Access, "appliesPlans" | "noteRefused">>;
+    Partial<Pick<Access, "appliesPlans" | "noteRefused" | "readRefusal" | "noteReading">>;
   /** Absent only on a joining replica too. */
   readonly epochCheck?: Pick<EpochCheck, "refusal">;
   /** Snapshots have their own share of time. A joining replica serves none. */
@@ -141,11 +154,23 @@ class CallServer implements Control {
     const outdated = this.#options.epochCheck?.refusal(connection, { type: "call", ...call });
     if (outdated !== undefined) return this.#fail(connection, call, outdated);
     const refusal = this.#options.access?.admit(connection);
-    if (refusal === undefined) return this.#begin(connection, call, this.#byMethod.get(call.method) ?? this.#readers);
+    if (refusal === undefined) return this.#beginAdmitted(connection, call);
     if (this.#isForPlan(connection, call)) return this.#begin(connection, call, this.#readers);
     if (PUBLIC_CALLS.has(call.method)) return this.#begin(connection, call, this.#strangers);
     this.#options.access?.noteRefused?.(connection);
     this.#fail(connection, call, refusal);
+  }
+
+  #beginAdmitted(connection: ClientConnection, call: Call): void {
+    const refusal = this.#readRefusal(connection, call);
+    if (refusal !== undefined && !this.#isForPlan(connection, call)) return this.#fail(connection, call, refusal);
+    // Every command probes with `status`, so the calls of plans do not show that a key needs to read.
+    if (needsReader(call) && !PLAN_CALLS.has(call.method)) this.#options.access?.noteReading?.(connection);
+    this.#begin(connection, call, this.#byMethod.get(call.method) ?? this.#readers);
+  }
+
+  #readRefusal(connection: ClientConnection, call: Call): CallError | undefined {
+    return needsReader(call) ? this.#options.access?.readRefusal?.(connection) : undefined;
   }
 
   #isForPlan(connection: ClientConnection, { method }: Call): boolean {
@@ -219,7 +244,8 @@ class CallServer implements Control {
   /** When this returns false, the connection has been sent a refusal of the call. */
   #mayAnswer(connection: ClientConnection, call: OpenCall): boolean {
     if (call.isCancelled) return false;
-    const refusal = PUBLIC_CALLS.has(call.method) ? undefined : this.#options.access?.refusal(connection);
+    if (PUBLIC_CALLS.has(call.method)) return true;
+    const refusal = this.#options.access?.refusal(connection) ?? this.#readRefusal(connection, call);
     if (refusal === undefined || this.#isForPlan(connection, call)) return true;
     call.isCancelled = true;
     this.#fail(connection, call, refusal);

@@ -1,8 +1,10 @@
 /**
  * Serves the control call `attest`, with which any reader gets a receipt for any operation or event of a stored block.
+ * Any other admitted key gets those of its own operations.
+ *
  * The answer is a receipt with this replica's signature alone, and the client combines f + 1 of them.
  */
-import { seqNum, type Block, type BlockStore, type Hasher } from "@narses/core";
+import { seqNum, type Block, type BlockStore, type ClientId, type Hasher } from "@narses/core";
 import { merkleTree } from "@narses/crypto";
 import { blockHash, eventsOf, resultLeaves } from "@narses/wire";
 import * as z from "zod";
@@ -24,6 +26,11 @@ export interface AttestOptions {
   readonly missing: (seq: number) => Error;
 }
 
+/** Returns why the caller may not see what this client has signed. Without a client, it asks about all of the block. */
+type RefusalFor = (signer: ClientId | undefined) => CallError | undefined;
+
+export type Attest = (asked: unknown, refusalFor: RefusalFor) => Promise<Uint8Array>;
+
 /** Finds the bundle and the operation. Events are counted as subscribers count them, with those of the timers first. */
 function locate({ batch, results }: Block, { seq, of, index }: Wanted): { leafIndex: number; operation: number } {
   const bundles = batch?.bundles.length ?? 0;
@@ -42,16 +49,29 @@ function locate({ batch, results }: Block, { seq, of, index }: Wanted): { leafIn
   throw new CallError("NOT_IN_BLOCK", `block ${seq} has no ${of} with the index ${index}`);
 }
 
-export function attestCall(options: AttestOptions): (asked: unknown) => Promise<Uint8Array> {
+/** A key that may not read gets one refusal for every position but its own, so it cannot count the events of others. */
+function locateFor(block: Block, wanted: Wanted, refusalFor: RefusalFor): ReturnType<typeof locate> {
+  let position: ReturnType<typeof locate>;
+  try {
+    position = locate(block, wanted);
+  } catch (error) {
+    throw refusalFor(undefined) ?? error;
+  }
+  const refusal = refusalFor(block.batch?.bundles[position.leafIndex]?.client);
+  if (refusal !== undefined) throw refusal;
+  return position;
+}
+
+export function attestCall(options: AttestOptions): Attest {
   const { blocks, codec, hasher, outcomeOf, head, missing } = options;
-  return async (asked) => {
+  return async (asked, refusalFor) => {
     const wanted = params.parse(asked);
     const { seq } = wanted;
     if (seq > head()) throw new CallError("NOT_FOUND", `block ${seq} is not there yet: the last one is ${head()}`);
     const block = await blocks.get(seqNum(seq));
     if (block === undefined) throw missing(seq);
     const { header, batch, results } = block;
-    const { leafIndex, operation } = locate(block, wanted);
+    const { leafIndex, operation } = locateFor(block, wanted, refusalFor);
     return codec.encodeReceipt({
       version: 1,
       header,
