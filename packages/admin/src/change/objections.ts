@@ -71,7 +71,7 @@ export function dryRunObjections(outcomes: ReadonlyMap<number, Rehearsal | strin
   const failed = [...outcomes].flatMap(([replica, outcome]) => {
     if (typeof outcome === "string")
       return [`replica ${replica} did not complete the dry run of the upgrade: ${outcome}`];
-    if ("failure" in outcome && outcome.failure.startsWith("partyOf "))
+    if ("failure" in outcome && /^(partyOf|mayRead) /.test(outcome.failure))
       return [`on replica ${replica}, ${outcome.failure}; correct the rules, and make a new plan`];
     if ("failure" in outcome)
       return [

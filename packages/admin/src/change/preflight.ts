@@ -6,7 +6,7 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { ConnectedClient, readerKeyOf, type AppClient } from "@narses/client";
 import { untried, type Rehearsal } from "@narses/host";
-import { AdminError, toHex } from "@narses/core";
+import { AdminError, behavioursOf, toHex } from "@narses/core";
 import * as z from "zod";
 import { plural, seconds } from "../text.ts";
 import { openAsker, displayText, type Asker, type ReadyAnswer } from "./ask-ready.ts";
@@ -26,6 +26,8 @@ export interface PreflightOptions extends Task {
 }
 
 const POLL_MS = 200;
+/** The preflight check names this many of the keys that would lose reading, and counts the others. */
+const LOST_READERS_NAMED_MAX = 50;
 /** The extra time for a preflight answer, because a replica dials its peers before it answers. */
 const DIALLING_MS = 10_000;
 
@@ -38,6 +40,7 @@ export const dryRunOutcome: z.ZodType<Rehearsal | null> = z.union([
     refusedTimers: z.object({ count: z.int(), first: displayText }).optional(),
     lockedOut: z.enum(["all", "applier"]).optional(),
     mayReadError: displayText.optional(),
+    lostReaders: z.array(z.string().regex(/^[0-9a-f]{64}$/)).optional(),
   }),
   timed.extend({ failure: displayText }),
 ]);
@@ -94,6 +97,10 @@ export async function runPreflight(
   const beginsToDecide = next.appHash !== undefined && next.reads === "application" && cluster.reads !== next.reads;
   const switchesParties =
     next.reads === "application" && cluster.parameters.admitsByParty !== next.parameters.admitsByParty;
+  const beginsToAskMayRead =
+    next.parameters.admitsByParty === true &&
+    behavioursOf(next.parameters).asksMayReadAmongParties &&
+    !behavioursOf(cluster.parameters).asksMayReadAmongParties;
   return [
     `that the clocks and versions of replicas ${answers.map(({ replica }) => replica).join(", ")} are compatible`,
     ...answers
@@ -103,7 +110,7 @@ export async function runPreflight(
           `replica ${replica} is reachable by the others` +
           (ready?.learning === undefined ? "" : `, and can reach them; ${ready.learning.detail}`),
       ),
-    ...((next.appVersion ?? 1) > versionInForce(answers) || beginsToDecide || switchesParties
+    ...((next.appVersion ?? 1) > versionInForce(answers) || beginsToDecide || switchesParties || beginsToAskMayRead
       ? [await dryRunUpgrade({ next, change, preflight }, options)]
       : []),
   ];
@@ -165,6 +172,16 @@ function checkReaders(
   report("warning", byParty ? `${problem}. Apply later plans with --home, or as an administrator` : problem);
 }
 
+function lostReadersText(keys: readonly string[]): string {
+  const unnamed = keys.length - LOST_READERS_NAMED_MAX;
+  return [
+    `after this plan, ${plural(keys.length, "known key")} can no longer read blocks, state, events or others' receipts:`,
+    ...keys.slice(0, LOST_READERS_NAMED_MAX).map((key) => `  ${key}`),
+    ...(unnamed > 0 ? [`  and ${unnamed} more`] : []),
+    "A gateway, a mirror or a backup job stops working with such a key, so mayRead must admit those",
+  ].join("\n");
+}
+
 /** Has every member run `upgrade` after the same block without keeping its writes, and compares the outcomes. */
 async function dryRunUpgrade(
   { next, change, preflight }: Pick<PlanStep, "next" | "change" | "preflight">,
@@ -204,6 +221,8 @@ async function dryRunUpgrade(
   );
   const done = [...outcomes.values()].filter((outcome) => typeof outcome !== "string" && "digest" in outcome);
   checkReaders(outcomes, next.parameters.admitsByParty === true, { client, report });
+  const lost = new Set(done.flatMap(({ lostReaders = [] }) => lostReaders));
+  if (lost.size > 0) report("warning", lostReadersText([...lost]));
   const [refused, ...others] = done.flatMap(({ refusedTimers }) => refusedTimers ?? []);
   if (refused !== undefined) {
     if (others.length >= client.epochs.current.cluster.f) refuseFailingTimers({ change }, refused);

@@ -29,7 +29,7 @@ import { endLease, leaseStore } from "../state/app-store.ts";
 import { Overlay } from "../state/overlay.ts";
 import { APP_HASH_KEY, APP_VERSION_KEY } from "../state/state-keys.ts";
 import { isolated } from "./globals.ts";
-import { lockOutBy, partyFailure, type KnownReaders, type LockOut } from "./next-readers.ts";
+import { lockOutBy, lostReaders, partyFailure, type KnownReaders, type LockOut } from "./next-readers.ts";
 import { refusedTimers, type RefusedTimers } from "../timers/refused-timers.ts";
 
 /**
@@ -154,6 +154,8 @@ export type Rehearsed =
       readonly digest: string;
       readonly writes: number;
       readonly refusedTimers?: RefusedTimers | undefined;
+      /** The known keys that read now, and will not once `mayRead` decides among the keys of the parties. */
+      readonly lostReaders?: readonly string[] | undefined;
     })
   | { readonly failure: string };
 
@@ -185,13 +187,15 @@ function rehearse(parts: Rehearsing, wanted: number, appHash: string | undefined
     throw error;
   }
   const rules = rulesAt(app, wanted);
-  const current = { ...parts, version: appVersionIn(state), byParty: readers?.byParty?.current === true };
-  const next = { ...parts, version: wanted, state: writes, byParty: readers?.byParty?.next === true };
-  if (readers !== undefined && !next.byParty && rules.mayRead === undefined)
+  const current = { ...parts, version: appVersionIn(state), cluster: readers?.epochs?.current };
+  const next = { ...parts, version: wanted, state: writes, cluster: readers?.epochs?.next };
+  const isByParty = next.cluster?.parameters.admitsByParty === true;
+  if (readers !== undefined && !isByParty && rules.mayRead === undefined)
     return { failure: `the application must decide who reads, but version ${wanted} has no mayRead` };
-  const failure = readers !== undefined && next.byParty ? partyFailure(next, readers) : undefined;
+  const failure = readers !== undefined && isByParty ? partyFailure(next, readers) : undefined;
   if (failure !== undefined) return { failure };
   const lockOut = readers && lockOutBy(next, current, readers);
+  const lost = readers === undefined ? [] : lostReaders(next, current, readers);
   const lines: string[] = [];
   const note = (key: string, value?: Uint8Array): void =>
     void lines.push(JSON.stringify([key, value && toHex(hasher.sha256(value))]));
@@ -204,6 +208,7 @@ function rehearse(parts: Rehearsing, wanted: number, appHash: string | undefined
     writes: lines.length,
     ...(refused !== undefined && { refusedTimers: refused }),
     ...lockOut,
+    ...(lost.length > 0 && { lostReaders: lost }),
   };
 }
 

@@ -9,7 +9,7 @@
 import { toHex, type Block, type Bundle, type ClusterConfig } from "@narses/core";
 import type { ClusterChange, Epochs } from "@narses/client";
 import * as z from "zod";
-import { CallError, createTimeShare, type TimeShare } from "@narses/runtime";
+import { CallError, createTimeShare, type RecentReaders, type TimeShare } from "@narses/runtime";
 import { appVersionIn, changeSchema, rehearseUpgrade, type Rehearsed, type Rehearsing } from "@narses/execution";
 import { DRY_RUN_BURST_MS, DRY_RUN_SHARE, DRY_RUNS_MAX } from "../limits.ts";
 import { within } from "../home/time-limit.ts";
@@ -34,7 +34,8 @@ export interface UpgradeDryRuns {
 }
 
 export interface DryRunOptions extends Rehearsing {
-  readonly epochs: Pick<Epochs, "current">;
+  readonly epochs: Pick<Epochs, "current" | "clusterId">;
+  readonly recentReaders: Pick<RecentReaders, "keys">;
   readonly self: number;
   /** A monotonic clock. */
   readonly nowMs: () => number;
@@ -87,14 +88,17 @@ export function createUpgradeDryRuns(options: DryRunOptions): UpgradeDryRuns {
       for (const [cue, wanted] of byCue) {
         const bundle = wanted.outcome === null ? bundleWith(block, cue) : undefined;
         if (bundle === undefined || time.waitMs > 0) continue;
-        const { appVersion = appVersionIn(options.state), appHash, reads, admins, parameters } = wanted.next;
+        const { appVersion = appVersionIn(options.state), appHash, reads, admins } = wanted.next;
         const { seq, timestampMs } = block.header;
-        const keys = [toHex(bundle.publicKey), ...(admins?.keys ?? []), ...epochs.current.cluster.clientKeys];
-        const byParty = {
-          next: parameters.admitsByParty === true,
-          current: epochs.current.cluster.parameters.admitsByParty === true,
+        const { cluster } = epochs.current;
+        const known = {
+          keys: [toHex(bundle.publicKey), ...(admins?.keys ?? []), ...cluster.clientKeys],
+          recent: options.recentReaders.keys,
+          seq,
+          time: timestampMs,
+          epochs: { clusterId: epochs.clusterId, current: cluster, next: wanted.next },
+          within: withinPartyLimit,
         };
-        const known = { keys, seq, time: timestampMs, byParty, within: withinPartyLimit };
         const readers = reads === "application" ? known : undefined;
         const startedMs = nowMs();
         wanted.outcome = {

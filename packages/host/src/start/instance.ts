@@ -16,6 +16,7 @@ import {
   codecOf,
   engineOf,
   OperationSpans,
+  RecentReaders,
   runReplica,
   Trace,
   type InstanceEvents,
@@ -89,7 +90,9 @@ export async function startInstance(
       options.trace === true
         ? new Trace({ self, codec, nowMs: () => performance.timeOrigin + performance.now() })
         : undefined;
+    const recentReaders = new RecentReaders();
     const dryRuns = createUpgradeDryRuns({
+      recentReaders,
       epochs,
       self,
       app,
@@ -116,6 +119,7 @@ export async function startInstance(
       onExecuted: (block) => dryRuns.executed(block),
       onEpochEnd,
       guests,
+      recentReaders,
       self,
       cluster,
       clusterId,
