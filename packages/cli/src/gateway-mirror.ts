@@ -7,8 +7,9 @@ import { within } from "@narses/host";
 import { startMirror } from "@narses/mirror";
 
 const RETRY_MS = 5_000;
+const DENIALS: readonly string[] = ["ACCESS_DENIED", "READ_DENIED"];
 /** The failures that concern a reader. Any other one has stopped the mirror. */
-const READERS_CODES: readonly string[] = ["ACCESS_DENIED", "OVERLOADED", "TIMEOUT", "UNAVAILABLE"];
+const READERS_CODES: readonly string[] = [...DENIALS, "OVERLOADED", "TIMEOUT", "UNAVAILABLE"];
 
 interface Parts {
   readonly app: Application;
@@ -78,8 +79,7 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
       new NarsesError("UNAVAILABLE", "the gateway's mirror is not open; its standard error output tells why"),
     );
   // A page must not take the denial of the gateway's own key for the end of its login.
-  const isOwnDenial = ({ code, data }: NarsesError): boolean =>
-    code === "ACCESS_DENIED" && data["publicKey"] === ownKey;
+  const isOwnDenial = ({ code, data }: NarsesError): boolean => DENIALS.includes(code) && data["publicKey"] === ownKey;
   const unlessOfReader = (error: unknown): Promise<never> =>
     error instanceof NarsesError && READERS_CODES.includes(error.code) && !isOwnDenial(error)
       ? Promise.reject(error)

@@ -69,7 +69,7 @@ const mirrorOf = (session: Promise<DevSession>): GatewayMirror => ({
     (await session).admit(...args).catch((error: unknown) => {
       // The gateway knows a denial by its class, which does not survive the way from the child process.
       const { code, message } = failureOf(error);
-      throw code === "ACCESS_DENIED" ? new NarsesError(code, message) : error;
+      throw code === "ACCESS_DENIED" || code === "READ_DENIED" ? new NarsesError(code, message) : error;
     }),
   stream: async (...args) => (await (await session).live())(...args),
 });

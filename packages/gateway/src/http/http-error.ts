@@ -55,6 +55,7 @@ const STATUS_OF_CODE: Readonly<Record<string, number>> = {
   IN_DOUBT: 503,
   NOT_EXECUTED: 503,
   ACCESS_DENIED: 503,
+  READ_DENIED: 503,
   TIMEOUT: 504,
 };
 const STATUS_OF_EXIT: Readonly<Partial<Record<Exit, number>>> = {

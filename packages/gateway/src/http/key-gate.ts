@@ -5,8 +5,8 @@
  * the gateway runs, so each request and each write looks again.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { isKeyProof } from "@narses/client";
-import { NarsesError, type ClusterConfig } from "@narses/core";
+import { isKeyProof, type KeyCheck } from "@narses/client";
+import { bytesEqual, NarsesError, type ClusterConfig } from "@narses/core";
 import { ticketIn, tokenOf, type Asked, type Guard } from "./guard.ts";
 import { HttpError } from "./http-error.ts";
 import { provenKey } from "./live-request.ts";
@@ -17,6 +17,20 @@ import { CHALLENGES } from "../listen/challenges.ts";
 
 /** Resolves if the caller may see block `seq`, and everything before it. @throws HttpError otherwise. */
 export type MayShow = (seq: number) => Promise<void>;
+
+/** Resolves if the caller may see a receipt of block `seq`. Without `signerOf`, it must be a reader. */
+export type MayShowReceipt = (seq: number, signerOf?: () => Promise<Uint8Array>) => Promise<void>;
+
+type KeyOf = () => Promise<Uint8Array>;
+
+/** A proof of a key is checked only once, because a stream outlasts it. */
+function remembered(keyOf: KeyOf): KeyOf {
+  let key: Uint8Array | undefined;
+  return async () => {
+    key ??= await keyOf();
+    return key;
+  };
+}
 
 const keyNeeded = (): HttpError =>
   new HttpError(
@@ -80,18 +94,44 @@ export class KeyGate {
   /** Allows a request for which the gateway signs. The replicas or the mirror check that key again. */
   async allowToken(asked: Asked, role: TokenRole, cost: number): Promise<MayShow> {
     this.#guard.allow(asked, role, cost);
-    const mayRead = this.#mayShow(asked, () => this.#keyOfToken(asked, tokenOf(asked.req.raw)));
+    const keyOf = remembered(() => this.#keyOfToken(asked, tokenOf(asked.req.raw)));
+    const mayAsk = this.#mayShow(asked, keyOf);
     const mayShow: MayShow = async (seq) => {
       await this.#look();
       if (!this.#isByParty && this.#keepsOut(asked, strangersMaySubmit)) throw strangerRefused();
-      await mayRead(seq);
+      await mayAsk(seq);
     };
     await mayShow(0);
     return mayShow;
   }
 
-  /** Allows a request for events or receipts. No replica sees its key, so the mirror must be up to date. */
+  /** Allows a request for events. No replica sees its key, so the mirror must be up to date. */
   async allowReader(asked: Asked, cost: number): Promise<MayShow> {
+    const mayShow = this.#mayShow(asked, await this.#identify(asked, cost), { isReading: true });
+    await mayShow(Infinity);
+    if (ticketIn(asked.req.raw) === undefined) return mayShow;
+    // A ticket from a proxy's log must not open a stream that lasts for ever.
+    return async (seq) => {
+      this.#guard.checkReader(asked);
+      await mayShow(seq);
+    };
+  }
+
+  /** Allows a request for a receipt. A key that may not read gets those of its own operations. */
+  async allowReceipt(asked: Asked, cost: number): Promise<MayShowReceipt> {
+    const keyOf = await this.#identify(asked, cost);
+    const mayShowOwn = this.#mayShow(asked, keyOf);
+    const mayShowAny = this.#mayShow(asked, keyOf, { isReading: true });
+    await mayShowOwn(Infinity);
+    return async (seq, signerOf) => {
+      const signer = this.#isByParty ? await signerOf?.() : undefined;
+      const isOwn = signer !== undefined && bytesEqual(signer, await keyOf());
+      await (isOwn ? mayShowOwn(seq) : mayShowAny(seq));
+    };
+  }
+
+  /** Checks the token of a request for events or receipts, unless it is signed. Returns how to find its key. */
+  async #identify(asked: Asked, cost: number): Promise<KeyOf> {
     const { raw } = asked.req;
     const token = ticketIn(raw) ?? tokenOf(raw) ?? "";
     this.#guard.admit(asked, cost);
@@ -103,16 +143,9 @@ export class KeyGate {
     } catch (error) {
       throw token === "" && (await this.glance()) ? keyNeeded() : error;
     }
-    const keyOf = async (): Promise<Uint8Array> =>
-      isSigned ? provenKey(token, (await this.#options.connection()).epochs.clusterId) : this.#keyOfToken(asked, token);
-    const mayShow = this.#mayShow(asked, keyOf);
-    await mayShow(Infinity);
-    if (ticketIn(raw) === undefined) return mayShow;
-    // A ticket from a proxy's log must not open a stream that lasts for ever.
-    return async (seq) => {
-      this.#guard.checkReader(asked);
-      await mayShow(seq);
-    };
+    return remembered(async () =>
+      isSigned ? provenKey(token, (await this.#options.connection()).epochs.clusterId) : this.#keyOfToken(asked, token),
+    );
   }
 
   get #isByParty(): boolean {
@@ -137,13 +170,12 @@ export class KeyGate {
   }
 
   /** With `Infinity`, the mirror first catches up with the cluster. */
-  #mayShow(asked: Asked, keyOf: () => Promise<Uint8Array>): MayShow {
-    let key: Uint8Array | undefined;
+  #mayShow(asked: Asked, keyOf: KeyOf, purpose: Pick<KeyCheck, "isReading"> = {}): MayShow {
     return async (seq) => {
       await this.#look();
       if (!this.#needsKey(asked)) return;
-      key ??= await keyOf();
-      await this.#admit(key, seq === Infinity ? { isLatest: true } : { atLeastSeq: seq });
+      const state = seq === Infinity ? { isLatest: true } : { atLeastSeq: seq };
+      await this.#admit(await keyOf(), { ...state, ...purpose });
     };
   }
 
@@ -156,13 +188,13 @@ export class KeyGate {
     return key;
   }
 
-  async #admit(key: Uint8Array, state: { readonly isLatest?: boolean; readonly atLeastSeq?: number }): Promise<void> {
+  async #admit(key: Uint8Array, check: KeyCheck): Promise<void> {
     if (this.#cluster?.reads === "listed") return requireListedReader(this.#cluster, key);
     const admit = this.#options.ownMirror?.admit;
     if (admit === undefined) throw this.#isByParty ? mirrorNeeded() : strangerRefused();
-    await admit(key, state).catch((error: unknown) => {
-      const isDenied = error instanceof NarsesError && error.code === "ACCESS_DENIED";
-      throw isDenied ? new HttpError(403, "ACCESS_DENIED", error.message, "key") : error;
+    await admit(key, check).catch((error: unknown) => {
+      const isDenied = error instanceof NarsesError && (error.code === "ACCESS_DENIED" || error.code === "READ_DENIED");
+      throw isDenied ? new HttpError(403, error.code, error.message, "key") : error;
     });
   }
 }

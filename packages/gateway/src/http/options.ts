@@ -1,6 +1,6 @@
 /** What a program passes to `startGateway`. */
 import type { Application, SigningKey } from "@narses/core";
-import type { Asker, Client, Epochs, LiveStream } from "@narses/client";
+import type { Asker, Client, Epochs, KeyCheck, LiveStream } from "@narses/client";
 import type { NetworkClientTransport } from "@narses/network";
 import type { Rate } from "./rate-limit.ts";
 import type { TokenRole, Tokens } from "../listen/tokens.ts";
@@ -125,11 +125,11 @@ export interface GatewayMirror {
   readonly stream: LiveStream;
   /** Returns false while the mirror is being opened again. */
   readonly isOpen?: () => boolean;
-  /** Rejects with ACCESS_DENIED unless the key has a party. Without this method, a cluster of parties gets no data. */
-  readonly admit?: (
-    publicKey: Uint8Array,
-    state: { readonly isLatest?: boolean; readonly atLeastSeq?: number },
-  ) => Promise<void>;
+  /**
+   * Rejects with ACCESS_DENIED unless the key has a party, and with READ_DENIED if it wants to read and may not. Without
+   * this method, a cluster of parties gets no data.
+   */
+  readonly admit?: (publicKey: Uint8Array, check: KeyCheck) => Promise<void>;
 }
 
 /** The options with which the commands of Narses start a gateway. No release promises these two. */

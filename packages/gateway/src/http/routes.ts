@@ -9,7 +9,7 @@ import { ORDERED_COST, tokenOf, type Guard } from "./guard.ts";
 import { HttpError, invalidRequest } from "./http-error.ts";
 import { hasFewValues, jsonResponse, parseBody, readBody } from "./json.ts";
 import type { GatewayConnection, GatewayOptions } from "./options.ts";
-import type { MayShow, KeyGate } from "./key-gate.ts";
+import type { KeyGate, MayShowReceipt } from "./key-gate.ts";
 import { awaitQuorum, executedSeq, whyNotReady } from "./quorum.ts";
 import { addSigningRoutes } from "./signing-routes.ts";
 import { GATEWAY_TICKET_AGE_MS_MAX, hashOf, ticketOf } from "../listen/tickets.ts";
@@ -37,7 +37,7 @@ async function receiptAt(
   text: string,
   operation: string | undefined,
   connection: GatewayConnection,
-  mayShow: MayShow,
+  mayShow: MayShowReceipt,
 ): Promise<object> {
   const cursor = parseCursor(text);
   if (cursor === undefined || (cursor.index === Infinity) !== (operation !== undefined) || cursor.seq === 0)
@@ -47,12 +47,15 @@ async function receiptAt(
   checkHistory(connection.epochs, cursor);
   const place = operation === undefined ? cursor : { seq: cursor.seq, operation: Number(operation) };
   try {
-    const receipt = await (connection.client as AppClient).receipt(place);
-    await mayShow(cursor.seq);
+    const client = connection.client as AppClient;
+    const receipt = await client.receipt(place);
+    await mayShow(cursor.seq, async () => (await client.verify(receipt)).publicKey);
     return receiptDocument(receipt, connection.epochs.file);
   } catch (error) {
     const reason = error instanceof NarsesError ? error.data["reason"] : undefined;
     const { message } = error as Error;
+    // Only a reader may learn how many operations and events a block has.
+    if (reason === "NOT_IN_BLOCK") await mayShow(0);
     if (reason === "NOT_FOUND" || reason === "NOT_IN_BLOCK") throw new HttpError(404, "NO_RECEIPT", message, "id");
     if (reason === "BLOCKS_MISSING") throw new HttpError(410, "BLOCKS_MISSING", message, "id");
     throw error;
@@ -94,7 +97,7 @@ export function addRoutes(app: Hono, { options, guard, gate, streams }: RoutePar
     return jsonResponse(newTicket(context.req.raw, options));
   });
   app.get("/receipts/:id", async (context) => {
-    const mayShow = await gate.allowReader(context, ORDERED_COST);
+    const mayShow = await gate.allowReceipt(context, ORDERED_COST);
     return jsonResponse(
       await receiptAt(context.req.param("id"), context.req.query("operation"), await connection(), mayShow),
     );

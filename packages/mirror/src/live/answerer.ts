@@ -2,16 +2,27 @@
 import {
   behavioursOf,
   atOnce,
+  describeError,
   NarsesError,
+  rulesAt,
   toHex,
   type Application,
   type Logger,
   type QueryContext,
   type Caller,
 } from "@narses/core";
-import { explainDenial, type Asker, type Epochs, type Timers } from "@narses/client";
+import { explainDenial, explainReadDenial, type Asker, type Epochs, type Timers } from "@narses/client";
 import { hasher } from "@narses/crypto";
-import { appVersionIn, membershipOf, meterFor, partyIn, RESULT_BYTES_MAX, runQuery } from "@narses/execution";
+import {
+  appVersionIn,
+  limitsReaders,
+  mayReadIn,
+  membershipOf,
+  meterFor,
+  partyIn,
+  RESULT_BYTES_MAX,
+  runQuery,
+} from "@narses/execution";
 import { silentLogger } from "@narses/runtime";
 import { clientIdOf, decodeResult, encodePayload, encodeResult } from "@narses/wire";
 import type { LocalChain } from "../follow/local-chain.ts";
@@ -27,6 +38,8 @@ export const ENDED_MS = 60_000;
 const GRACE_MS = 500;
 const LATE = new RangeError("the question has run out of time");
 const NO_QUESTION = encodePayload(null);
+/** No question has these bytes, so a `mayRead` that was ended does not keep its key from asking. */
+const READING = new Uint8Array(0);
 
 export const refusal = (code: string, message: string): Uint8Array =>
   encodeResult({ status: "rejected", code, message, data: {} });
@@ -68,6 +81,13 @@ interface Run {
 
 const unlimited: TimeLimit = (_, run) => ({ value: run() });
 
+/** @throws NarsesError UNAVAILABLE if the encoded result is no answer. */
+function verdictIn(bytes: Uint8Array, judge: "partyOf" | "mayRead"): boolean {
+  const result = decodeResult(bytes);
+  if (result.ok && result.value.status === "ok") return result.value.value === true;
+  throw new NarsesError("UNAVAILABLE", `${judge} has failed, so the key is refused; see the log of the mirror`);
+}
+
 export class Answerer {
   readonly #parts: AnswererParts;
   /** Until when each ended question is refused. Each entry took a second or more to make, which bounds their number. */
@@ -102,6 +122,17 @@ export class Answerer {
     throw new NarsesError("ACCESS_DENIED", explainDenial(cluster, key), { publicKey: key });
   }
 
+  /**
+   * Checks whether a caller that `admit` has passed may also see events and the receipts of others.
+   * @throws NarsesError READ_DENIED if it may not, and UNAVAILABLE if the application cannot tell.
+   */
+  admitReader(asker: Asker): void {
+    const { cluster } = this.#parts.epochs.current;
+    if (cluster.parameters.admitsByParty !== true || verdictIn(this.#letsRead(asker), "mayRead")) return;
+    const key = toHex(asker.publicKey);
+    throw new NarsesError("READ_DENIED", explainReadDenial(cluster, key), { publicKey: key });
+  }
+
   /** New rules may have corrected a handler that did not end. */
   forgetEnded(): void {
     this.#ended.clear();
@@ -109,10 +140,26 @@ export class Answerer {
 
   #isAdmitted(asker: Asker, reads: ReadSet | undefined): boolean {
     const byParty = this.#parts.epochs.current.cluster.parameters.admitsByParty === true;
-    const result = decodeResult(byParty ? this.#hasParty(asker, reads) : this.#mayRead(asker, reads));
-    if (result.ok && result.value.status === "ok") return result.value.value === true;
-    const judge = byParty ? "partyOf" : "mayRead";
-    throw new NarsesError("UNAVAILABLE", `${judge} has failed, so the key is refused; see the log of the mirror`);
+    return byParty
+      ? verdictIn(this.#hasParty(asker, reads), "partyOf")
+      : verdictIn(this.#mayRead(asker, reads), "mayRead");
+  }
+
+  #letsRead(asker: Asker): Uint8Array {
+    const { app, epochs, logger } = this.#parts;
+    const perform: Perform = (_, context) => {
+      const version = appVersionIn(context.state);
+      try {
+        const isLimited = limitsReaders(epochs.current.cluster.parameters, app, version);
+        const value = !isLimited || mayReadIn({ ...context, app: rulesAt(app, version), version }, asker.publicKey);
+        return encodeResult({ status: "ok", value });
+      } catch (error) {
+        if (error === LATE) throw error;
+        logger.error({ stack: describeError(error) }, "mayRead failed, so the key may not read");
+        return FAILED;
+      }
+    };
+    return this.#run(undefined, READING, asker, undefined, perform);
   }
 
   #mayRead(asker: Asker, reads: ReadSet | undefined): Uint8Array {

@@ -5,6 +5,7 @@ import {
   Signal,
   WAITING_READS_MAX,
   type Asker,
+  type KeyCheck,
   type LiveChange,
   type LiveStream,
   type LiveUpdate,
@@ -79,23 +80,25 @@ export class Readers {
   }
 
   /**
-   * Checks a key as a question would be checked. The mirror catches up before it denies the key, which may be new.
-   * @throws NarsesError ACCESS_DENIED, UNAVAILABLE or TIMEOUT.
+   * Checks a key as a question would be checked, and with `isReading` as a read of events would be. The mirror catches
+   * up before it denies the key, which may be new.
+   * @throws NarsesError ACCESS_DENIED, READ_DENIED, UNAVAILABLE or TIMEOUT.
    */
-  async admit(
-    publicKey: Uint8Array,
-    { isLatest = false, atLeastSeq = 0 }: { readonly isLatest?: boolean; readonly atLeastSeq?: number },
-  ): Promise<void> {
+  async admit(publicKey: Uint8Array, { isLatest = false, atLeastSeq = 0, isReading = false }: KeyCheck): Promise<void> {
     const { mirror } = this.#parts;
     const asker = { publicKey, isForwarded: true };
+    const check = (): void => {
+      this.#answerer.admit(asker);
+      if (isReading) this.#answerer.admitReader(asker);
+    };
     if (atLeastSeq > mirror.seq) await mirror.sync({ consistency: "local", atLeastSeq, timeoutMs: SYNC_MS });
     try {
-      if (!isLatest) return this.#answerer.admit(asker);
+      if (!isLatest) return check();
     } catch (error) {
       if (!(error instanceof NarsesError)) throw error;
     }
     await this.#sync();
-    this.#answerer.admit(asker);
+    check();
   }
 
   readonly stream: LiveStream = async (request, send, signal, nextChange) => {
