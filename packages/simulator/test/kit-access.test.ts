@@ -55,6 +55,12 @@ describe("a test bench", () => {
     await expect(createTestBench(byParty, { clients: "listed" as "open" })).rejects.toThrow(TypeError);
   });
 
+  test("lets a key with a party read only if mayRead admits it too", async () => {
+    const bench = await createTestBench({ ...byParty, mayRead: () => false }, { genesis });
+    expect([bench.query(null), bench.mayRead()]).toEqual(["answer", false]);
+    expect((await createTestBench(byParty, { genesis })).mayRead()).toBe(true);
+  });
+
   test("shows why partyOf fails", async () => {
     const bench = await createTestBench({ ...register, partyOf: fail });
     expect(() => bench.apply({})).toThrow("RangeError: no register");

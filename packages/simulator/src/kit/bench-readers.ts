@@ -1,7 +1,7 @@
 /** Decides whether a key may read, as a replica does whose cluster leaves that to the application. */
 import { AssertionError } from "node:assert";
-import { atOnce, rulesAt } from "@narses/core";
-import { endLease, leaseReader, partyIn } from "@narses/execution";
+import { rulesAt } from "@narses/core";
+import { mayReadIn, partyIn } from "@narses/execution";
 
 type Judging = Parameters<typeof partyIn>[0];
 
@@ -13,14 +13,7 @@ export function hasParty(judging: Judging, publicKey: Uint8Array): boolean {
 }
 
 /** An application without `mayRead` restricts nobody. @throws the error of `mayRead`. */
-export function passesMayRead({ app, state, ordered, version, place }: Judging, publicKey: Uint8Array): boolean {
-  const rules = rulesAt(app, version);
-  if (rules.mayRead === undefined) return true;
-  const store = leaseReader(state, ordered);
-  try {
-    const answer: unknown = rules.mayRead(publicKey, { store, version, time: place.time, seq: place.seq });
-    return atOnce(answer, "mayRead must be synchronous") === true;
-  } finally {
-    endLease(store);
-  }
+export function passesMayRead(judging: Judging, publicKey: Uint8Array): boolean {
+  const rules = rulesAt(judging.app, judging.version);
+  return rules.mayRead === undefined || mayReadIn({ ...judging, app: rules }, publicKey);
 }

@@ -100,7 +100,7 @@ export interface TestBench<
   query<Own extends Question>(question: Own, asking?: Asking): AnswerOf<Own, Answer, Types>;
   /**
    * Returns whether a replica would let the key read blocks, events and the state. If the bench admits by party,
-   * `partyOf` decides. Otherwise `mayRead` does, and without that function every key may read.
+   * the key needs one. If the application has `mayRead`, that must admit the key too.
    *
    * @example
    * assert.equal(bench.mayRead({ as: "mallory" }), false);
@@ -230,7 +230,8 @@ class Bench implements TestBench {
     const place = { time: this.time, seq: this.#executor.head.header.seq };
     const judging = { app: this.#app, state: this.#state, ordered: this.#isOrdered, version: this.version, place };
     const { publicKey } = signerOf(asking);
-    return this.#admitsByParty ? hasParty(judging, publicKey) : passesMayRead(judging, publicKey);
+    if (this.#admitsByParty && !hasParty(judging, publicKey)) return false;
+    return passesMayRead(judging, publicKey);
   }
 
   advance(ms: number): void {
