@@ -57,6 +57,13 @@ describe("a user's key", () => {
     expect(() => bench.apply({ type: "write", text: "late" }, { as: "phone" })).toThrow(refused("ACCESS_DENIED"));
   });
 
+  test("does not read, and among the servers only the gateway does", async () => {
+    const { bench, enrol } = await open();
+    enrol("alice", "laptop");
+    const names = ["laptop", "acme login", "acme manager", "acme gateway", "stranger"];
+    expect(names.filter((as) => bench.mayRead({ as }))).toEqual(["acme gateway"]);
+  });
+
   test("expires, and leaves nothing in the state", async () => {
     const { bench, enrol, partiesOf } = await open();
     const before = bench.store.range({});

@@ -13,6 +13,8 @@ const notesIn = (store: AppReader): readonly Note[] => (store.get("notes") as No
 export const app = defineApplication({
   genesis: foundParties,
   partyOf: (publicKey, { store }) => holderOf(publicKey, store)?.party,
+  // A gateway's mirror needs the blocks. Every other key gets only what the handlers and questions answer.
+  mayRead: (publicKey, { store }) => holderOf(publicKey, store)?.role === "gateway",
   operation,
   handlers: {
     enrol,
