@@ -14,13 +14,14 @@ const MARK = "plum-orchard-7";
 const rules = (version: number, mayRead = "") => `const hex = (key) => Buffer.from(key).toString("hex");
 export const app = {
   version: ${version},
-  partyOf: () => "acme",
+  partyOf: (key, { store }) => (store.get(hex(key)) === "move" ? "birch" : "acme"),
   apply(text, { store, emit, publicKey }) {
     store.put(hex(publicKey), text);
     emit(text);
     return text;
   },
-  query: (_, { store, caller }) => store.get(hex(caller().publicKey)) ?? "empty",
+  query: (asked, { store, caller }) =>
+    asked === "party" ? caller().party : (store.get(hex(caller().publicKey)) ?? "empty"),
   ${mayRead}
 };`;
 const SMALL = "--set checkpointInterval=4 --set logWindow=8 --set pipelineDepth=2";
@@ -177,6 +178,16 @@ test("over the WebSocket, a page gets its own answers and receipts but no events
   const { value: event } = await (await pageOf("gateway")).events({ from: seq }).next();
   expect((await ann.verify(event as never)).result).toMatchObject({ value: MARK });
   await expect(bob.verify(event as never)).rejects.toMatchObject(DENIED);
+});
+
+test("a live question knows its caller's party as an ordered one does, and follows a change", async () => {
+  const bob = await pageOf("bob");
+  const parties: unknown[] = [];
+  bob.live("party", ({ result }) => parties.push(result));
+  await until(() => parties.length > 0);
+  await bob.submit("move");
+  await until(() => parties.length > 1);
+  expect([...parties, (await bob.query("party")).result]).toEqual(["acme", "birch", "birch"]);
 });
 
 test("a user's key submits and asks with commands, and the others say which key they need", async () => {

@@ -46,6 +46,7 @@ export { wouldReconfigure } from "./reconfiguration/approved.ts";
 export { keyHoldersIn } from "./sessions/key-counts.ts";
 export { isolated, withOwnGlobals } from "./executor/globals.ts";
 export { noteReloader } from "./guard/fresh.ts";
-export { needsParty, partyIn, type PartyVerdict } from "./executor/party.ts";
+export { callerOf } from "./executor/operation.ts";
+export { namesParty, needsParty, partyIn, type PartyVerdict } from "./executor/party.ts";
 export { limitsReaders, mayReadIn } from "./executor/reader.ts";
 export { hasWithdrawn, isVoid } from "./reconfiguration/withdrawals.ts";

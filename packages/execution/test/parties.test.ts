@@ -7,6 +7,7 @@ import {
   type Bundle,
   type CommitCertificate,
   type Parameters,
+  type QuestionContext,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodeResult, encodePayload } from "@narses/wire";
@@ -65,6 +66,21 @@ function open(app = register, changes: Partial<Parameters> = {}, intercept?: Int
     });
   return { executor, sign, run, enrol, holders };
 }
+
+test.each([
+  [{ executionVersion: 3 }, ["root", "root"]],
+  [{ executionVersion: 2 }, ["absent", "absent"]],
+  [{ executionVersion: 3, admitsByParty: false }, ["absent", "absent"]],
+])("with %j, an operation and a question find the party %j", (parameters, found) => {
+  const partyIn = (value: object) => ("party" in value ? value.party : "absent");
+  const app: Application = {
+    ...register,
+    apply: (_, context) => partyIn(context),
+    query: (_, context) => partyIn((context as QuestionContext).caller()),
+  };
+  const { sign, run } = open(app, parameters);
+  expect(run(sign("root", apply({}), query(null)))).toEqual(found);
+});
 
 test("a key may submit and ask from its enrolment to its removal, also within one block", () => {
   const { sign, run, enrol } = open();

@@ -161,9 +161,13 @@ test("every refused read says what to do, and leaves the client open", async () 
   expect((await user.submit(NOTHING)).result).toBe("nothing");
 });
 
-test("a mirror with a user's key does not open", async () => {
+test("a mirror opens only with a reader's key, and its questions know that key's party", async () => {
   const { client } = await open();
   await expect(openMirror(await client(bob), app, {})).rejects.toMatchObject(DENIED);
+  const naming: Application<Write> = { ...app, query: (_, context) => (context as QuestionContext).caller().party };
+  const mirror = await openMirror(await client(server), naming, {});
+  onTestFinished(() => mirror.close());
+  expect((await mirror.query(null)).result).toBe("acme");
 });
 
 test("a key that loses only reading sees no later event, and still submits", async () => {

@@ -1,5 +1,5 @@
 /** The test bench and the simulator admit keys as a replica does. */
-import { defineStateMachine, toHex, type Application } from "@narses/core";
+import { defineStateMachine, toHex, type Application, type OperationContext } from "@narses/core";
 import { verifyingKey } from "@narses/crypto";
 import { describe, expect, test } from "vitest";
 import { project } from "../../rules/test/project.ts";
@@ -25,6 +25,11 @@ const byParty: Application<Op> = {
   partyOf: (key, { store }) => store.get(toHex(key)) as string | undefined,
 };
 const byMayRead: Application<Op> = { ...register, mayRead: (key, { store }) => store.get(toHex(key)) !== undefined };
+const namingParty: Application<Op> = {
+  ...byParty,
+  apply: (_, context) => (context as OperationContext).party,
+  mayRead: () => false,
+};
 const genesis = (first: string): string => first;
 const DENIED = expect.objectContaining({ code: "ACCESS_DENIED" });
 const BOB = { as: "bob" };
@@ -59,6 +64,10 @@ describe("a test bench", () => {
     const bench = await createTestBench({ ...byParty, mayRead: () => false }, { genesis });
     expect([bench.query(null), bench.mayRead()]).toEqual(["answer", false]);
     expect((await createTestBench(byParty, { genesis })).mayRead()).toBe(true);
+  });
+
+  test("gives handlers the caller's party", async () => {
+    expect((await createTestBench(namingParty, { genesis })).apply({})).toBe("acme");
   });
 
   test("shows why partyOf fails", async () => {
@@ -108,6 +117,10 @@ describe("a simulation", () => {
     await assertSimulation(byParty, options);
     const open = await simulate(byParty, { ...options, parameters: { admitsByParty: false } });
     expect(open).toMatchObject({ outcome: "safety", oracle: "invariant" });
+  });
+
+  test("serves clients that may not read, and its reference knows their party", async () => {
+    await assertSimulation(namingParty, options);
   });
 
   test("keeps strangers out with mayRead, if the application decides who reads", async () => {

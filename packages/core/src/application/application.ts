@@ -193,6 +193,11 @@ export interface OperationContext<Op = unknown> extends ApplyContext {
   readonly previousTime: number;
   /** The version of the rules in force. It is below {@link Application.version} until the cluster upgrades. */
   readonly version: number;
+  /**
+   * What `partyOf` returned for the caller's key before this bundle. It is absent for a timer, and unless the cluster
+   * admits by party.
+   */
+  readonly party?: string | undefined;
   /** The membership in the current epoch. It is absent for a timer, and in tests that run without a cluster. */
   readonly membership?: AppMembership | undefined;
 }
@@ -213,6 +218,8 @@ export interface QueryContext {
 export interface Caller {
   readonly client: ClientId;
   readonly publicKey: Uint8Array;
+  /** What `partyOf` returns for that key. It is absent unless the cluster admits by party. */
+  readonly party?: string | undefined;
 }
 
 /** The context that the `query` of a defined application receives. */

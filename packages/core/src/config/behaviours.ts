@@ -30,6 +30,8 @@ interface Executing {
   readonly countsIdempotencyKeys: boolean;
   /** The state names the step of a plan that has begun the epoch, and the signers who had withdrawn from it. */
   readonly chainsSteps: boolean;
+  /** If the cluster admits by party, the context of an operation and the `caller()` of a question name that party. */
+  readonly namesCallersParty: boolean;
 }
 
 /** These decide what a replica signs. They must be the same on all replicas, or one is left alone in a view. */
@@ -64,6 +66,7 @@ export function behavioursOf({ executionVersion = 1, eventsOnce = false, idempot
     datesAttempts: hasVersion2,
     countsIdempotencyKeys: hasVersion2,
     chainsSteps: executionVersion >= 3,
+    namesCallersParty: executionVersion >= 3,
     takesPriorityRequests: hasVersion2,
     checksBundlesOfBatches: hasVersion2,
     limitsPipeline: hasVersion2,

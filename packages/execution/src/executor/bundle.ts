@@ -9,7 +9,7 @@ import { KEPT_RESULT_BYTES_MAX } from "../limits.ts";
 import type { DueOptions } from "./due.ts";
 import type { Interceptor } from "./intercept.ts";
 import { NOT_EXECUTED, ownPayloads, runOperation, type BundleContext } from "./operation.ts";
-import { needsParty, partyIn } from "./party.ts";
+import { namesParty, needsParty, partyIn } from "./party.ts";
 import { Overlay } from "../state/overlay.ts";
 import { randomNumbers } from "./random.ts";
 import { IdempotencyKey } from "../sessions/idempotency-keys.ts";
@@ -340,7 +340,8 @@ function executeOperations(tools: Tools, run: BundleRun): BundleResults {
     work?.begin(leafIndex);
     // A cluster that takes no keys refuses the operation as invalid, which an empty range is.
     const end = isKeyed && key === undefined ? from : to;
-    const position = { kind, payloads, from, to: end, index, bytesMax: room.bytesMax };
+    const party = namesParty(parameters, does) ? session.party : undefined;
+    const position = { kind, payloads, from, to: end, index, bytesMax: room.bytesMax, party };
     const result =
       interceptor === undefined
         ? runOperation(common, position)

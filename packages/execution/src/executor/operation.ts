@@ -76,6 +76,8 @@ export interface OperationPosition {
   readonly index: number;
   /** The maximum size of the encoded result, in bytes. */
   readonly bytesMax: number;
+  /** The party of the bundle's key, if the application gets to know it. */
+  readonly party?: string | undefined;
 }
 
 const notExecuted = (code: string, message: string): Uint8Array =>
@@ -201,7 +203,7 @@ function operationContext(
  */
 export function runOperation(
   common: BundleContext,
-  { kind, payloads, from, to, index, bytesMax }: OperationPosition,
+  { kind, payloads, from, to, index, bytesMax, party }: OperationPosition,
 ): Uint8Array {
   const { app, state, time, seq, meter } = common;
   if (meter?.allows(valuePrice(payloads, from, to)) === false) return outOfWork(meter);
@@ -210,7 +212,14 @@ export function runOperation(
   if (kind === "query")
     return query(
       payload.value,
-      { app, state, meter, ordered: common.ordered, place: { time, seq }, caller: () => callerOf(common) },
+      {
+        app,
+        state,
+        meter,
+        ordered: common.ordered,
+        place: { time, seq },
+        caller: () => callerOf(common.bundle, party),
+      },
       infoOf(common, index, bytesMax),
     );
   if (kind === "change") {
@@ -228,7 +237,8 @@ export function runOperation(
   let bytes: Uint8Array;
   let ok = true;
   try {
-    bytes = resultOf(app.apply(payload.value, operationContext(store, common, index, events)), meter);
+    const context = withParty(operationContext(store, common, index, events), party);
+    bytes = resultOf(app.apply(payload.value, context), meter);
     if (events.length > 0) bytes = withEvents(bytes, events);
   } catch (error) {
     bytes = encodeFailure(infoOf(common, index, bytesMax), error, meter);
@@ -242,10 +252,13 @@ export function runOperation(
   return fits || meter?.isExceeded === true ? bytes : outOfRoom(bytes, common);
 }
 
-const callerOf = ({ bundle }: BundleContext): Caller => ({
-  client: bundle.client,
-  publicKey: bundle.publicKey.slice(),
-});
+/** Without a party there is no such field, because a question that returns its caller must replay byte for byte. */
+const withParty = <T extends object>(value: T, party: string | undefined): T =>
+  party === undefined ? value : Object.assign(value, { party });
+
+/** Returns what `caller()` gives to a question. */
+export const callerOf = ({ client, publicKey }: Caller, party: string | undefined): Caller =>
+  withParty({ client, publicKey: new Uint8Array(publicKey) }, party);
 
 const infoOf = ({ logger, seq, bundle, does }: BundleContext, index: number, bytesMax: number): OperationInfo => ({
   logger,

@@ -4,10 +4,13 @@
  */
 import {
   atOnce,
+  behavioursOf,
   describeError,
   type Application,
   type AppMembership,
+  type Behaviours,
   type Bundle,
+  type Parameters,
   type QueryContext,
   type SeqNum,
   type StateReader,
@@ -51,6 +54,10 @@ const meter = new Meter(PARTY_WORK_MAX);
 /** Approvers authorise a reconfiguration, so it needs no party. No `partyOf` can then keep the cluster from its repair. */
 export const needsParty = ({ operations }: Pick<Bundle, "operations">): boolean =>
   operations.some(({ kind }) => kind !== "change");
+
+/** Returns whether handlers and questions learn their caller's party. */
+export const namesParty = (parameters: Parameters, does: Behaviours = behavioursOf(parameters)): boolean =>
+  parameters.admitsByParty === true && does.namesCallersParty;
 
 function verdictOf(answer: unknown): PartyVerdict {
   if (answer === undefined || answer === null) return NO_PARTY;

@@ -16,9 +16,14 @@ import type { AgreedBlock, Epochs, Membership } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import {
   AbandonedInChain,
+  appVersionIn,
+  callerOf,
   checkAppVersion,
   createExecutor,
+  membershipOf,
+  namesParty,
   nextEpochOf,
+  partyIn,
   queryInPlace,
   readInPlace,
   type Executor,
@@ -86,7 +91,17 @@ export class LocalChain {
 
   /** Answers a question from the state as it is, without any limit on the answer's size. */
   query(question: unknown, caller: Caller): unknown {
-    return queryInPlace(question, { ...this.reading(), app: this.#options.app, caller: () => caller });
+    const { app } = this.#options;
+    return queryInPlace(question, { ...this.reading(), app, caller: () => callerOf(caller, this.#partyOf(caller)) });
+  }
+
+  #partyOf({ publicKey }: Caller): string | undefined {
+    const { app, epochs } = this.#options;
+    const { state, ordered, place } = this.reading();
+    if (!namesParty(epochs.at(place.seq).cluster.parameters)) return undefined;
+    const membership = membershipOf(epochs.current.cluster, epochs.clusterId);
+    return partyIn({ app, state, ordered, version: appVersionIn(state), place: { ...place, membership } }, publicKey)
+      .party;
   }
 
   read<T>(read: (context: QueryContext) => T): T {

@@ -165,7 +165,7 @@ export class RunningMirror implements Mirror {
 
   async query(question: unknown, options: MirrorQueryOptions = {}): Promise<MirrorAnswer> {
     const { id: client, publicKey } = this.client;
-    const answer = (chain: LocalChain): unknown => chain.query(question, { client, publicKey: publicKey.slice() });
+    const answer = (chain: LocalChain): unknown => chain.query(question, { client, publicKey });
     return this.when(checked(options), () => ({ result: this.#use(answer), seq: this.#seq }));
   }
 

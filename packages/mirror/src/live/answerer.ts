@@ -15,13 +15,16 @@ import { explainDenial, explainReadDenial, type Asker, type Epochs, type Timers 
 import { hasher } from "@narses/crypto";
 import {
   appVersionIn,
+  callerOf,
   limitsReaders,
   mayReadIn,
   membershipOf,
   meterFor,
+  namesParty,
   partyIn,
   RESULT_BYTES_MAX,
   runQuery,
+  type PartyVerdict,
 } from "@narses/execution";
 import { silentLogger } from "@narses/runtime";
 import { clientIdOf, decodeResult, encodePayload, encodeResult } from "@narses/wire";
@@ -169,21 +172,25 @@ export class Answerer {
     return this.#run(handler, NO_QUESTION, asker, reads);
   }
 
-  #hasParty(asker: Asker, reads: ReadSet | undefined): Uint8Array {
-    const { app, epochs, logger } = this.#parts;
+  #partyIn(context: Parameters<Perform>[1], asker: Asker, reads: ReadSet | undefined): PartyVerdict {
+    const { app } = this.#parts;
     const noting: Application = {
       apply: () => undefined,
-      partyOf(key, context) {
+      partyOf(key, asked) {
         if (app.partyOf === undefined) throw new TypeError("the application has no function partyOf");
-        return app.partyOf(key, reads ? Object.assign(context, { store: reads.noting(context.store) }) : context);
+        return app.partyOf(key, reads ? Object.assign(asked, { store: reads.noting(asked.store) }) : asked);
       },
     };
+    return partyIn({ ...context, app: noting, version: appVersionIn(context.state) }, asker.publicKey);
+  }
+
+  #hasParty(asker: Asker, reads: ReadSet | undefined): Uint8Array {
+    const { epochs, logger } = this.#parts;
     const perform: Perform = (_, context) => {
-      const version = appVersionIn(context.state);
-      const { party, failure } = partyIn({ ...context, app: noting, version }, asker.publicKey);
+      const { party, failure } = this.#partyIn(context, asker, reads);
       if (failure === undefined) return encodeResult({ status: "ok", value: party !== undefined });
       // A plan can bring `partyOf` with new rules, which begin with the first block of their epoch.
-      if (version < (epochs.current.cluster.appVersion ?? 1)) return FAILED;
+      if (appVersionIn(context.state) < (epochs.current.cluster.appVersion ?? 1)) return FAILED;
       logger.error({ stack: failure }, "partyOf failed, so the key is refused");
       return FAILED;
     };
@@ -242,12 +249,15 @@ export class Answerer {
         return membershipOf(epochs.current.cluster, epochs.clusterId);
       },
     };
-    const caller = (): Caller => ({
-      client: clientIdOf(hasher, asker.publicKey),
-      publicKey: new Uint8Array(asker.publicKey),
-    });
+    const { parameters } = epochs.at(place.seq).cluster;
+    const { publicKey } = asker;
+    // What `partyOf` reads counts as read by the question, so a live answer follows a change of the party.
+    const caller = (): Caller => {
+      const party = namesParty(parameters) ? this.#partyIn(context, asker, reads).party : undefined;
+      return callerOf({ client: clientIdOf(hasher, publicKey), publicKey }, party);
+    };
     const context = { app, state: { get }, ordered, place: notedPlace, meter: meterFor(this.#workMax), caller };
-    const does = behavioursOf(epochs.at(place.seq).cluster.parameters);
+    const does = behavioursOf(parameters);
     let hasFailed = false;
     // The executor's texts speak of an operation and of the replicas, which know nothing of this question.
     const error: Logger["error"] = (fields) => {

@@ -43,6 +43,8 @@ export interface AgreedSlot {
   /** The budget of work in this slot, or Infinity. */
   readonly workMax: number;
   readonly admitsByParty: boolean;
+  /** True if the context of an operation names its party. */
+  readonly namesParty: boolean;
   readonly batch: Batch | undefined;
   /** The version of the rules that the cluster switches to before this slot. */
   readonly upgradeTo?: number | undefined;
@@ -127,7 +129,16 @@ export function replayApplication(
   mistake ??= brokenInvariant(invariant, state, 0, "genesis");
   let previousTime = 0;
   for (let seq = base + 1; log.has(seq); seq++) {
-    const { batch, header, idle, deferred, workMax, admitsByParty, upgradeTo = 0 } = log.get(seq) as AgreedSlot;
+    const {
+      batch,
+      header,
+      idle,
+      deferred,
+      workMax,
+      admitsByParty,
+      namesParty,
+      upgradeTo = 0,
+    } = log.get(seq) as AgreedSlot;
     const check = (id: string): void => {
       mistake ??= brokenInvariant(invariant, state, header.timestampMs, `${id} in block ${seq}`);
     };
@@ -165,7 +176,8 @@ export function replayApplication(
     for (const [bundleIndex, bundle] of (batch?.bundles ?? []).entries()) {
       const { operations } = bundle;
       // A bundle that removes its own key still runs to its end.
-      const isDenied = admitsByParty && !hasParty(app, bundle, { ...slot, version: state.version });
+      const party = admitsByParty ? partyOf(app, bundle, { ...slot, version: state.version }) : undefined;
+      const isDenied = admitsByParty && party === undefined;
       requestIds(bundle).forEach((rid, i) => {
         const id = operationId(bundle, rid);
         const operation = operations[i];
@@ -178,7 +190,7 @@ export function replayApplication(
           return;
         const { client, publicKey } = bundle;
         const random = randomNumbers(hasher, seed, bundleIndex, i);
-        const context = { ...slot, client, publicKey, rid: requestId(rid), random };
+        const context = { ...slot, client, publicKey, rid: requestId(rid), random, ...(namesParty && { party }) };
         const isDeferred = deferred[bundleIndex]?.has(rid) === true;
         const skipped = isDenied ? DENIED : isDeferred ? DEFERRED : undefined;
         const output = skipped ?? run(id, operation.payload, context);
@@ -194,8 +206,11 @@ const OUT_OF_WORK = "!WORK_EXCEEDED";
 const DENIED = "!ACCESS_DENIED";
 
 /** Replicas do not ask about the key of a reconfiguration. */
-const hasParty = (app: Rules, { operations, publicKey }: Bundle, context: QueryContext): boolean =>
-  operations.every(({ kind }) => kind === "change") || typeof app.partyOf?.(publicKey.slice(), context) === "string";
+function partyOf(app: Rules, { operations, publicKey }: Bundle, context: QueryContext): string | undefined {
+  if (operations.every(({ kind }) => kind === "change")) return undefined;
+  const party = app.partyOf?.(publicKey.slice(), context);
+  return typeof party === "string" ? party : undefined;
+}
 
 function applied(apply: () => unknown, store: PlainState, meter: Meter, onMistake: (error: unknown) => void): string {
   try {

@@ -4,6 +4,7 @@
  * operation.
  */
 import { DEFAULT_PARAMETERS, type Parameters } from "@narses/core";
+import { namesParty } from "@narses/execution";
 import type { Application } from "../application.ts";
 import type { EpochBook } from "../epochs/book.ts";
 import { checkAgainstLog, type Replayed } from "../history/log-check.ts";
@@ -89,6 +90,7 @@ export function linearizabilityOracle(
         header,
         workMax: parameters?.workMax || Infinity,
         admitsByParty: parameters?.admitsByParty === true,
+        namesParty: parameters !== undefined && namesParty(parameters),
         idle: results.map(idleOf),
         deferred: results.map(deferredOf),
       });
