@@ -14,6 +14,7 @@ const RULES = `export const genesis = (admin, alice) => alice;
 export const app = {
   genesis: (alice, store) => store.put(alice, "acme"),
   partyOf: (key, { store }) => store.get(Buffer.from(key).toString("hex")),
+  mayRead: (key, { store }) => store.get(Buffer.from(key).toString("hex")) !== "users",
   apply({ key, party }, { store, emit }) {
     if (party === undefined) store.delete(key);
     else store.put(key, party);
@@ -87,4 +88,13 @@ test("a save replays the operations of a key that was admitted, removed and admi
   writeFileSync(file, `${RULES}export const saved = true;\n`);
   expect(await dev.next("ready")).toMatchObject({ refusedNow: [] });
   expect(await askAs("dave")).toMatchObject({ result: "acme" });
+});
+
+test("a page whose key may not read asks, but gets no events", async () => {
+  await setDave("users");
+  const { clusterId } = (await (await fetch(`${url}/status`)).json()) as { clusterId: string };
+  const client = await connectGateway({ url, clusterId, key: namedTestKey("dave") });
+  onTestFinished(() => client.close());
+  await expect(client.events({ from: 1 }).next()).rejects.toMatchObject({ code: "READ_DENIED" });
+  expect((await client.query(DAVE)).result).toBe("users");
 });
