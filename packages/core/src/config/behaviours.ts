@@ -32,6 +32,8 @@ interface Executing {
   readonly chainsSteps: boolean;
   /** The result root commits to each operation of a bundle separately, so that a receipt can show one alone. */
   readonly itemisesResults: boolean;
+  /** If the cluster admits by party, the context of an operation and the `caller()` of a question name that party. */
+  readonly namesCallersParty: boolean;
 }
 
 /** These decide what a replica signs. They must be the same on all replicas, or one is left alone in a view. */
@@ -45,7 +47,13 @@ interface Voting {
   readonly endsWorkWithTerm: boolean;
 }
 
-export interface Behaviours extends Executing, Voting {}
+/** These decide what a replica or a gateway shows to a key. They change no block. */
+interface Serving {
+  /** If the cluster admits by party and its rules have `mayRead`, a party alone does not let a key read. */
+  readonly asksMayReadAmongParties: boolean;
+}
+
+export interface Behaviours extends Executing, Voting, Serving {}
 
 export function behavioursOf({ executionVersion = 1, eventsOnce = false, idempotencyMs = 0 }: Deciding): Behaviours {
   const hasVersion2 = executionVersion >= 2;
@@ -61,10 +69,12 @@ export function behavioursOf({ executionVersion = 1, eventsOnce = false, idempot
     countsIdempotencyKeys: hasVersion2,
     chainsSteps: executionVersion >= 3,
     itemisesResults: executionVersion >= 3,
+    namesCallersParty: executionVersion >= 3,
     takesPriorityRequests: hasVersion2,
     checksBundlesOfBatches: hasVersion2,
     limitsPipeline: hasVersion2,
     endsWorkWithTerm: hasVersion2,
+    asksMayReadAmongParties: executionVersion >= 3,
   };
 }
 
