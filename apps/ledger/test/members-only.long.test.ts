@@ -58,5 +58,6 @@ test("an existing ledger restricts reading by a reconfiguration, also for comman
   expect(await bank.ledger("cluster", "apply", plan)).toMatchObject({ exit: 0, epoch: 1 });
   expect(await read(bank, ...stranger)).toMatchObject([DENIED, DENIED]);
   expect(await read(bank, "--cluster", first)).toMatchObject(SHOWN);
-  await expect.poll(history, SOON).toBe(401);
+  // The gateway had no key of a member, so it ends.
+  await expect.poll(() => history().catch(() => "ended"), SOON).toBe("ended");
 }, 180_000);

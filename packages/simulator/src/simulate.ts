@@ -101,7 +101,7 @@ export interface AppOptions extends SimOptions {
   /** A rule that must hold after genesis, and after each operation, timer and upgrade. */
   readonly invariant?: Invariant | undefined;
   /** With `upgrade`, says that pending timers are meant to fail if the new schema refuses them, as `--fail-timers` does. */
-  readonly failTimers?: boolean;
+  readonly failTimers?: boolean | undefined;
   /** The number of replicas. This is an alias of `n`, which wins if both are given. */
   readonly replicas?: number;
 }

@@ -35,8 +35,8 @@ afterEach(() => mutations.clear());
 
 /** These decide votes, so no block shows them. The tests in `packages/pbft/test/batching` have both of their values. */
 const VOTING = ["takesPriorityRequests", "checksBundlesOfBatches", "limitsPipeline", "endsWorkWithTerm"];
-/** Only the ledger's tools read this row. Its schemas decide what the state machine answers. */
-const FOR_TOOLS = "answersLookups";
+/** These decide what the ledger's tools ask, and what a replica shows to a key. */
+const OUTSIDE_BLOCKS = ["answersLookups", "asksMayReadAmongParties"];
 const TABLES = {
   executor: ofExecutor,
   services: ofServices,
@@ -47,7 +47,7 @@ const TABLES = {
 };
 const MUTANTS = Object.entries(TABLES).flatMap(([table, behavioursOf]) =>
   Object.keys(behavioursOf({ version: 1 } as never))
-    .filter((row) => !VOTING.includes(row) && row !== FOR_TOOLS)
+    .filter((row) => !VOTING.includes(row) && !OUTSIDE_BLOCKS.includes(row))
     .flatMap((row) => [true, false].map((value) => [table, row, value] as const)),
 );
 

@@ -3,9 +3,11 @@ import {
   defineApplication,
   seqNum,
   view,
+  type Application,
   type Batch,
   type ClusterConfig,
   type Digest,
+  type OperationContext,
   type StateMachine,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
@@ -30,8 +32,14 @@ const jobs = defineApplication({
   },
 });
 
+const parties: Application = {
+  partyOf: () => "acme",
+  apply: (_, context) => (context as OperationContext).party ?? null,
+};
+
 const APPS = {
   jobs,
+  parties,
   etcd: etcdApp,
   zookeeper: createZooKeeperApp(),
   consul: createConsulApp(),

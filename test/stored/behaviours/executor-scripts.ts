@@ -70,3 +70,9 @@ export const STEP_SCRIPT: Script = {
     wait(1);
   },
 };
+
+export const PARTY_SCRIPT: Script = {
+  rows: ["executor.namesCallersParty"],
+  cluster: { reads: "application", parameters: { admitsByParty: true } },
+  run: ({ send }) => send("alice", null),
+};

@@ -1,7 +1,7 @@
 /**
  * Writes the chains of all scripts to the given file. Copy this folder into a checkout of the release that is to be
  * recorded, and run it there with `node --conditions=@narses/source`. Further arguments name versions of the ledger's
- * rules. The file then has the ledger's chains under those instead. With the argument `steps`, it has a plan's step.
+ * rules. The file then has the ledger's chains under those instead. With the argument `steps`, it has what version 3 adds.
  */
 import { writeFileSync } from "node:fs";
 import { serialize } from "node:v8";
@@ -11,7 +11,7 @@ import { testCluster } from "../../../packages/execution/test/support/cluster.ts
 import type { AppName, StoredChain } from "./chain.ts";
 import { CONSUL_SCRIPTS } from "./consul-scripts.ts";
 import { ETCD_SCRIPTS } from "./etcd-scripts.ts";
-import { EXECUTOR_SCRIPTS, STEP_SCRIPT } from "./executor-scripts.ts";
+import { EXECUTOR_SCRIPTS, PARTY_SCRIPT, STEP_SCRIPT } from "./executor-scripts.ts";
 import { LEDGER_SCRIPTS, LEDGER_UPGRADE } from "./ledger-scripts.ts";
 import { startRecorder, type Script } from "./recorder.ts";
 import { ZOOKEEPER_SCRIPTS } from "./zookeeper-scripts.ts";
@@ -51,11 +51,9 @@ if (wanted.length === 0) {
   await record("zookeeper", ZOOKEEPER_SCRIPTS, VERSIONS);
   await record("consul", CONSUL_SCRIPTS, VERSIONS);
 } else if (wanted.includes("steps")) {
-  await record(
-    "jobs",
-    [STEP_SCRIPT],
-    [2, 3].map((executionVersion) => ({ parameters: { executionVersion } })),
-  );
+  const versions = [2, 3].map((executionVersion) => ({ parameters: { executionVersion } }));
+  await record("jobs", [STEP_SCRIPT], versions);
+  await record("parties", [PARTY_SCRIPT], versions);
 } else {
   await record(
     "ledger",

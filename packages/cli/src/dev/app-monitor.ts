@@ -6,7 +6,7 @@
  * guard. No client can therefore get an answer that the guard has not checked.
  */
 import process from "node:process";
-import { rulesAt, versionOf, withNewInstances, type Application } from "@narses/core";
+import { rulesAt, versionOf, withNewInstances, type Application, type OperationContext } from "@narses/core";
 import { DeterminismViolation, guardDeterminism, REJECTION_CODE_LENGTH_MAX } from "@narses/execution";
 import { encodePayload } from "@narses/wire";
 import { toJson } from "../output.ts";
@@ -89,7 +89,7 @@ export class AppMonitor {
       ...own,
       genesis: (data, store) => run(0, (app) => app.genesis?.(data, store)),
       apply(op, context) {
-        const { seq, rid, timer } = context;
+        const { seq, rid, timer } = context as OperationContext;
         return run(seq, (app) => app.apply(op, context), { name: { seq, rid }, kind: "operation", value: op, timer });
       },
       ...(own.query !== undefined && {
