@@ -14,6 +14,7 @@ import {
   type VerifiedReceipt,
 } from "narses/client";
 import { NULL_DIGEST } from "@narses/core";
+import { TAG } from "@narses/wire";
 import type { Outcome } from "../src/gateway/api.ts";
 import type { LedgerBlock } from "../src/postings/block.ts";
 
@@ -90,7 +91,12 @@ export function proveReceipt(
   const { weak } = epochsOf(cluster).in(bytes).quorums;
   const steps: readonly Step[] = [
     ["The bytes are a receipt of this cluster", ["encoding"]],
-    ["Its client signed exactly this operation", ["client-listed", "client-key", "client-signature"]],
+    [
+      bytes[1] === TAG.EXCERPT_RECEIPT
+        ? "It names the key that the replicas saw sign"
+        : "Its client signed exactly this operation",
+      ["client-listed", "client-key", "client-signature"],
+    ],
     ["The result leads to the result root of the block", ["result-path"]],
     [
       `${weak} different replicas attest to the block, so at least one of them is honest`,

@@ -74,7 +74,11 @@ export function verdictOn(receipt: VerifiedReceipt, from: string): Verdict {
     { name: "outcome", value: says },
     ...rowsOf("operation", receipt.operation),
     ...resultRows.map((row) => ({ ...row, name: `→ ${row.name}` })),
-    { name: "signed by", value: toHex(receipt.publicKey), hex: true },
+    {
+      name: receipt.isExcerpt === true ? "signed, as the replicas attest, by" : "signed by",
+      value: toHex(receipt.publicKey),
+      hex: true,
+    },
     { name: "block", value: String(receipt.seq) },
     { name: "block hash", value: receipt.block, hex: true },
     { name: "time", value: new Date(receipt.timestampMs).toISOString() },

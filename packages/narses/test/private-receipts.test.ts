@@ -1,12 +1,20 @@
 /** A receipt shows one operation, on every way on which a caller gets one. */
 import { writeFileSync } from "node:fs";
-import { serialize } from "node:v8";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { requestId } from "@narses/core";
+import { encodePayload } from "@narses/wire";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { Site } from "../../cli/test/site.ts";
-import { connect, encodeReceipt, verifyReceiptBytes, type Receipt } from "../src/index.ts";
+import {
+  connect,
+  encodeReceipt,
+  generateSeed,
+  signingKeyFromSeed,
+  verifyReceiptBytes,
+  type Receipt,
+} from "../src/index.ts";
 
 const site = new Site();
-writeFileSync(site.path("app.mjs"), "export const app = { apply: () => null, query: () => 7 };");
+writeFileSync(site.path("app.mjs"), "export const app = { apply: (op) => op, query: () => 7 };");
 beforeAll(() => site.createCluster({ replicas: 1 }));
 afterAll(() => site.close());
 
@@ -16,6 +24,12 @@ const memosIn = (bytes: Uint8Array) =>
   Buffer.from(bytes)
     .toString("latin1")
     .match(/customer-\d+\./g);
+
+/** Returns the whole memory behind a value's bytes, which `structuredClone` would copy. */
+function buffersIn(value: unknown): ReadonlySet<ArrayBufferLike> {
+  if (value instanceof Uint8Array) return new Set([value.buffer]);
+  return new Set(typeof value === "object" ? Object.values(value ?? {}).flatMap((part) => [...buffersIn(part)]) : []);
+}
 
 test("a receipt holds no other operation of its bundle, also if it is fetched or repeated", async () => {
   await using client = await open();
@@ -29,7 +43,11 @@ test("a receipt holds no other operation of its bundle, also if it is fetched or
       operation: OPERATIONS[index],
       isExcerpt: true,
     });
-    expect([memosIn(bytes), memosIn(serialize(receipt))]).toEqual([[`customer-${index}.`], [`customer-${index}.`]]);
+    const own = [`customer-${index}.`, `customer-${index}.`];
+    expect([
+      memosIn(bytes),
+      memosIn(Buffer.concat([...buffersIn(receipt)].map((buffer) => new Uint8Array(buffer)))),
+    ]).toEqual([own, own]);
   };
   const first = await submit();
   expect(first).toHaveLength(70);
@@ -54,4 +72,23 @@ test("an operation that was sent alone keeps its client's signature", async () =
 test("`query --receipt` saves a proof of the answer", async () => {
   await site.ok("query null --dir @old --receipt @answer.receipt");
   expect(await site.ok("verify receipt @answer.receipt --dir @old")).toMatchObject({ valid: true, kind: "query" });
+});
+
+test("a bundle that executed before the upgrade to excerpts is still answered after it", async () => {
+  const old = new Site();
+  onTestFinished(() => old.close());
+  await old.createCluster({ replicas: 1, parameters: { executionVersion: 2 } });
+  await using client = await connect({ cluster: old.path("old/cluster.json") });
+  const operations = [0, 0].map((value) => ({ kind: "apply", payload: encodePayload(value) }) as const);
+  const parts = { key: signingKeyFromSeed(generateSeed()), session: 0, ridFirst: requestId(1), ackLow: 0, operations };
+  const { bytes } = client.epochs.current.codec.makeBundle(parts);
+  const answers = [1, 2].map((result) => ({ status: "fulfilled", value: { result } }));
+  expect(await client.forward(bytes)).toMatchObject(answers);
+
+  await old.ok("cluster plan @plan.json --upgrade --dir @old");
+  await old.ok("cluster sign @plan.json --home @old/replica-0");
+  await old.ok("cluster apply @plan.json --dir @old");
+  await client.submit(0);
+  expect(client.epochs.current.cluster.parameters.executionVersion).toBe(3);
+  expect(await client.forward(bytes, { timeoutMs: 60_000 })).toMatchObject(answers);
 });

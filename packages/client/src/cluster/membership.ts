@@ -27,7 +27,7 @@ export interface Membership {
   /** The start of the next epoch, which is the last block of this one. It is undefined until a link is known. */
   readonly end?: EpochStart | undefined;
   /** The epoch before this one. */
-  readonly previous?: Membership | undefined;
+  readonly previous: Membership | undefined;
   /** The quorum sizes of this epoch. */
   readonly quorums: Quorums;
   /**

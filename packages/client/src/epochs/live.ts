@@ -16,6 +16,9 @@ export function liveMembership(epochs: Epochs): Membership {
     get start() {
       return epochs.current.start;
     },
+    get previous() {
+      return epochs.current.previous;
+    },
     get quorums() {
       return epochs.current.quorums;
     },

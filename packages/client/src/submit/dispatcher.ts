@@ -44,7 +44,7 @@ import { settleWithResult } from "./result.ts";
 import { createTally, findQuorum, supersedes, type Quorum, type VerifiedOutcomes } from "./tally.ts";
 import { clip } from "../support/text.ts";
 import { presumedPrimary, presumedView, createViewHint, reportView } from "./view-hint.ts";
-import { receiptFor } from "../verify/excerpts.ts";
+import { receiptsOf } from "../verify/excerpts.ts";
 import { BackupCopies } from "./backup-copies.ts";
 
 /**
@@ -350,11 +350,11 @@ export class Dispatcher {
       while (refusalOfBundle(results[answered - 1]) === WORK_DEFERRED) answered--;
       if (answered < results.length) this.#onDeferred(flight.bundle, flight.submissions.slice(answered));
     }
-    const proof = proofOf(quorum, flight.bundle);
+    const receiptOf = receiptsOf(proofOf(quorum, flight.bundle), quorum.accepted.tree);
     for (const [operation, submission] of flight.submissions.slice(0, answered).entries()) {
       const bytes = results[operation];
       if (bytes === undefined) return; // Unreachable, because `checkReply` requires one result per operation.
-      const receipt = receiptFor(proof, quorum.accepted.tree, operation);
+      const receipt = receiptOf(operation);
       settleWithResult(submission, bytes, { seq: header.seq, block, receipt }, flight.bundle.session);
     }
   }

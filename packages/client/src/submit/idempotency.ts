@@ -19,7 +19,7 @@ import type { Epochs } from "../epochs/epochs.ts";
 import type { ResolvedOptions } from "../options.ts";
 import { untilAborted } from "../support/abort.ts";
 import type { Timers } from "../support/timers.ts";
-import { openBundle, receiptFor, resultIn } from "../verify/excerpts.ts";
+import { openBundle, receiptsOf, resultIn } from "../verify/excerpts.ts";
 import { encodeOperation } from "./bundle-size.ts";
 import { refusalOfBundle } from "./reply.ts";
 import { settleWithResult } from "./result.ts";
@@ -90,10 +90,11 @@ function fetchedIn(receipt: Receipt, membership: Membership): Fetched {
     return { seq, publicKey, shown: [{ operation: operationOf(kind, payload), result, receipt: () => receipt }] };
   }
   const { bundle, tree } = openBundle(receipt, membership);
+  const receiptOf = receiptsOf(receipt, tree);
   const shown = bundle.operations.map((operation, i) => ({
     operation,
     result: receipt.results[i],
-    receipt: () => receiptFor(receipt, tree, i),
+    receipt: () => receiptOf(i),
   }));
   return { seq, publicKey: bundle.publicKey, shown };
 }

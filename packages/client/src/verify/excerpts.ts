@@ -9,16 +9,23 @@ import { orderingEpoch } from "../epochs/bounds.ts";
 export const isItemised = (signers: Membership, seq: number): boolean =>
   behavioursOf(orderingEpoch(signers, seq).cluster.parameters).itemisesResults;
 
-/** Returns the receipt that a caller gets for one operation. `tree` is absent if the bundle has a plain leaf. */
-export function receiptFor(
+/** Returns what gives a caller the receipt of each operation. `tree` is absent if the bundle has a plain leaf. */
+export function receiptsOf(
   whole: Omit<BundleReceipt, "operation">,
   tree: OperationTree | undefined,
-  operation: number,
-): Receipt {
-  const { version, header, outcomes, leafIndex, leafCount, path, bundle, results } = whole;
-  return tree === undefined
-    ? { version, header, outcomes, leafIndex, leafCount, path, bundle, results, operation }
-    : { version, header, outcomes, leafIndex, leafCount, path, excerpt: tree.excerpt(operation), operation };
+): (operation: number) => Receipt {
+  const { version, header, leafIndex, leafCount, bundle, results } = whole;
+  if (tree === undefined) {
+    const { outcomes, path } = whole;
+    return (operation) => ({ version, header, outcomes, leafIndex, leafCount, path, bundle, results, operation });
+  }
+  // These are views of a message that also holds the other results.
+  const path = whole.path.map((hash) => new Uint8Array(hash));
+  const outcomes = whole.outcomes.map(({ body, bytes }) => ({ body, bytes: new Uint8Array(bytes) }));
+  return (operation) => {
+    const excerpt = tree.excerpt(operation);
+    return { version, header, outcomes, leafIndex, leafCount, path, excerpt, operation };
+  };
 }
 
 export interface OpenedBundle {
@@ -36,7 +43,7 @@ export function openBundle(whole: BundleReceipt, signers: Membership): OpenedBun
 
 /** Leaves out the other operations of the bundle, if the block allows that. */
 export const narrowed = (receipt: Receipt, signers: Membership): Receipt =>
-  "excerpt" in receipt ? receipt : receiptFor(receipt, openBundle(receipt, signers).tree, receipt.operation);
+  "excerpt" in receipt ? receipt : receiptsOf(receipt, openBundle(receipt, signers).tree)(receipt.operation);
 
 export const bundleDigestOf = (receipt: Receipt): Digest =>
   "excerpt" in receipt ? receipt.excerpt.bundleDigest : (toHex(hasher.sha256(receipt.bundle)) as Digest);

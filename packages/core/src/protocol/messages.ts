@@ -196,7 +196,7 @@ export interface BlockHeader {
   readonly batchDigest: Digest;
   /** Merkle root (RFC 6962) over bundle digests: the transaction root. */
   readonly bundleRoot: Digest;
-  /** Merkle root (RFC 6962) over result leaves, one per bundle: bundle digest ‖ SHA-256 of its encoded results. */
+  /** Merkle root (RFC 6962) over result leaves, one per bundle. Each leaf covers the bundle and its results. */
   readonly resultRoot: Digest;
   /**
    * Merkle root of the whole replicated state (application, sessions, configuration) after this slot. With the

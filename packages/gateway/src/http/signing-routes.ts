@@ -106,7 +106,7 @@ export function addSigningRoutes(
     const { raw } = context.req;
     if (raw.headers.has("idempotency-key"))
       throw invalidRequest("give each entry its own idempotencyKey instead of this header", "idempotency-key");
-    // Each receipt holds its whole bundle, so the answer would grow with the square of the list.
+    // Before execution version 3, each receipt holds its whole bundle, so the answer would grow with the square of the list.
     if (wantsReceipt(context))
       throw invalidRequest("to get a receipt, repeat the operation with its key at /submit?receipt=true", "receipt");
     const entries = entriesOf(await readJson(raw));

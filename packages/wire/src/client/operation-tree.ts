@@ -8,7 +8,7 @@
  * into a receipt.
  */
 import { bytesEqual, fromHex, type Bundle, type Excerpt, type Hasher } from "@narses/core";
-import { concatBrief } from "../binary/context.ts";
+import { concat, concatBrief } from "../binary/context.ts";
 import { DOMAIN } from "../binary/domains.ts";
 import { Writer } from "../binary/writer.ts";
 import { DIGEST_BYTES, OPERATION_ENTRY_BYTES, SIGNATURE_BYTES } from "../limits.ts";
@@ -85,9 +85,23 @@ export function operationTree(hasher: Hasher, bundle: Bundle, results: readonly 
     leaf: leafOf({ bundleDigest, publicKey, ridFirst, operationCount }, hashes),
     excerpt(index) {
       const { salt, kind, payload, result } = shown[index] as (typeof shown)[number];
+      // A view would keep the whole bundle in its buffer, and `structuredClone` copies that.
+      const copy = concat([publicKey, salt, payload, result]);
+      let from = 0;
+      const copied = ({ length }: Uint8Array): Uint8Array => copy.subarray(from, (from += length));
       let position = index;
       const groups = levels.map((level) => level[(position = Math.floor(position / GROUP_SIZE))] as Uint8Array);
-      return { bundleDigest, publicKey, ridFirst, operationCount, salt, kind, payload, result, groups };
+      return {
+        publicKey: copied(publicKey),
+        salt: copied(salt),
+        payload: copied(payload),
+        result: copied(result),
+        bundleDigest,
+        ridFirst,
+        operationCount,
+        kind,
+        groups,
+      };
     },
   };
 }

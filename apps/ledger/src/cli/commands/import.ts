@@ -372,7 +372,7 @@ export function addImport(command: Command, runner: Runner): void {
     .option("--repeat", "confirm that a file or rows which equal earlier ones are due once more")
     .option("--report-only", "pay nothing, and only fetch the results and receipts of what earlier imports paid")
     .option("--results <FILE>", "save the result of every row as a table (CSV)")
-    .option("--receipts <FILE>", "save the receipts, one line per bundle");
+    .option("--receipts <FILE>", "save the receipts of the payments");
   addClusterOptions(command, { signs: true });
   runner.run(
     examples(command, [
