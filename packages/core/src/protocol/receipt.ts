@@ -32,7 +32,10 @@ export interface BundleReceipt extends ReceiptHead {
   readonly results: readonly Uint8Array[];
 }
 
-/** One operation of a bundle with its result. Of the bundle's other operations, it holds only salted hashes. */
+/**
+ * An excerpt shows one operation of a bundle, and its result. The other operations appear only as hashes. Each hash
+ * includes a secret value, its salt, so the holder of an excerpt cannot check a guess about them.
+ */
 export interface Excerpt {
   readonly bundleDigest: Digest;
   /** The key that has signed the bundle. */

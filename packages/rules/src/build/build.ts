@@ -83,7 +83,10 @@ const hashOf = (text: string): string => toHex(sha256(Buffer.from(text)));
 const packagesOf = ({ sources }: Bundle): readonly string[] =>
   [...new Set([...sources.values()].flatMap(({ dependency }) => dependency ?? []))].sort();
 
-/** A cluster may have approved the file that an older release has made of this very source. That file stays. */
+/**
+ * Returns the folder's newest rules file, if an older release has built it from the same source. A cluster may have
+ * recorded that file's hash, so the build must keep the file.
+ */
 async function olderFileOf(entry: string, folder: string): Promise<BuiltRules | undefined> {
   const version = Math.max(0, ...(existsSync(folder) ? readdirSync(folder).map(versionIn) : []));
   const name = rulesFileName(version);
