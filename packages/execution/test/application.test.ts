@@ -6,6 +6,7 @@ import {
   RANGE_LIMIT_MAX,
   type OrderedReader,
   seqNum,
+  toHex,
   type Application,
   type Batch,
   type CommitCertificate,
@@ -13,7 +14,7 @@ import {
   type StandardSchema,
 } from "@narses/core";
 import { hasher, merkleRoot } from "@narses/crypto";
-import { blockHash, decodeResult, resultLeaves, type OperationResult } from "@narses/wire";
+import { blockHash, decodeResult, encodePayload, resultLeaves, type OperationResult } from "@narses/wire";
 import * as fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { createExecutor, digestOf, type ExecutedSlot } from "../src/executor/executor.ts";
@@ -331,6 +332,24 @@ describe("timers", () => {
     },
   };
 
+  /** The last result is the salt. */
+  const timersOf = ({ block }: ExecutedSlot) => block.results.at(-1)?.slice(0, -1) ?? [];
+
+  test("end with a salt that depends on the rest of the state, and that no header shows", () => {
+    const salts = ["one secret", "another secret"].map((secret) => {
+      const { run, slot, state } = rigOf(doing(acts));
+      state.put("a/secret", encodePayload(secret));
+      run(1_000, "later");
+      const rootBefore = state.root();
+      const { block } = slot(1_100);
+      const salt = toHex(valueOf(block.results[0]?.[1] as Uint8Array) as Uint8Array);
+      expect([rootBefore, block.header.stateRoot]).not.toContain(salt);
+      expect(state.get("c/salt")).toBeUndefined();
+      return salt;
+    });
+    expect(new Set(salts).size).toBe(2);
+  });
+
   test("run once, in the first block at or after their time, before that block's bundles", () => {
     const { run, slot, state } = rigOf(doing(acts));
     run(1_000, "later");
@@ -338,7 +357,7 @@ describe("timers", () => {
     expect(run(1_099, "rings")).toEqual([[]]);
     const due = slot(1_100, "rings");
     expect(due.bundles[0]?.results.map(valueOf)).toEqual([[["t", 1_100, 3]]]);
-    expect(due.block.results.at(-1)?.map(resultOf)).toEqual([{ status: "ok", value: 1, events: ["ring t"] }]);
+    expect(timersOf(due).map(resultOf)).toEqual([{ status: "ok", value: 1, events: ["ring t"] }]);
     expect(due.block.header.resultRoot).toBe(digestOf(merkleRoot(resultLeaves(hasher, due.block, true))));
     expect(run(9_000, "rings")).toEqual([[["t", 1_100, 3]]]);
     expect(nextTimer(state)).toBeUndefined();
@@ -347,7 +366,7 @@ describe("timers", () => {
   test("run in an empty batch, even after a long outage, and can see how long the outage was", () => {
     const { run, slot } = rigOf(doing({ ...acts, ring: ({ time, previousTime }) => time - previousTime }));
     run(1_000, "later");
-    expect(slot(90_000).block.results.map((own) => own.map(valueOf))).toEqual([[89_000]]);
+    expect(timersOf(slot(90_000)).map(valueOf)).toEqual([89_000]);
   });
 
   test("can be rescheduled by id or cancelled, and are undone with the operation that set them", () => {
@@ -361,16 +380,16 @@ describe("timers", () => {
   test("do not run again after failing, and run in the next block if they are due again at once", () => {
     const { run, slot, state } = rigOf(doing(acts));
     run(1_000, "broken");
-    expect(slot(1_001).block.results.at(-1)?.map(valueOf)).toEqual(["INTERNAL"]);
+    expect(timersOf(slot(1_001)).map(valueOf)).toEqual(["INTERNAL"]);
     expect(nextTimer(state)).toBeUndefined();
     run(2_000, "again");
-    expect([slot(2_000), slot(2_000)].map(({ block }) => block.results.at(-1)?.length)).toEqual([1, 1]);
+    expect([slot(2_000), slot(2_000)].map((each) => timersOf(each).length)).toEqual([1, 1]);
   });
 
   test("that do not fit in one slot run in the following slots, in order", () => {
     const { run, slot, state } = rigOf(doing({ ...acts, ring: () => null }));
     run(1_000, "many");
-    expect([slot(1_001), slot(1_001), slot(1_001)].map(({ block }) => block.results[0]?.length ?? 0)).toEqual([
+    expect([slot(1_001), slot(1_001), slot(1_001)].map((each) => timersOf(each).length)).toEqual([
       TIMERS_PER_SLOT_MAX,
       5,
       0,
@@ -394,9 +413,7 @@ describe("timers", () => {
     const { run, slot } = rigOf(doing({ ...acts, ring: who, who }));
     const [set, own] = run(1_000, "later", "who");
     expect(set).toBeNull();
-    expect(slot(2_000).block.results.map((results) => results.map(valueOf))).toEqual([
-      [[...(own as unknown[]).slice(0, 2), 1]],
-    ]);
+    expect(timersOf(slot(2_000)).map(valueOf)).toEqual([[...(own as unknown[]).slice(0, 2), 1]]);
   });
 });
 

@@ -37,8 +37,17 @@ const parties: Application = {
   apply: (_, context) => (context as OperationContext).party ?? null,
 };
 
+const alarms: Application = {
+  apply(_, context) {
+    const { timer, schedule, time } = context as OperationContext;
+    if (timer === undefined) schedule?.("alarm", time + 1, null);
+    return timer ?? null;
+  },
+};
+
 const APPS = {
   jobs,
+  alarms,
   parties,
   etcd: etcdApp,
   zookeeper: createZooKeeperApp(),

@@ -76,3 +76,12 @@ export const PARTY_SCRIPT: Script = {
   cluster: { reads: "application", parameters: { admitsByParty: true } },
   run: ({ send }) => send("alice", null),
 };
+
+export const TIMER_SCRIPT: Script = {
+  rows: ["executor.itemisesResults"],
+  run({ send, wait }) {
+    send("alice", null);
+    wait(10);
+    send("bob", null);
+  },
+};

@@ -30,7 +30,10 @@ interface Executing {
   readonly countsIdempotencyKeys: boolean;
   /** The state names the step of a plan that has begun the epoch, and the signers who had withdrawn from it. */
   readonly chainsSteps: boolean;
-  /** The result root commits to each operation of a bundle separately, so that a receipt can show one alone. */
+  /**
+   * The result root commits to each operation of a bundle separately, so that a receipt can show one alone. The results
+   * of a slot's timers end with a salt.
+   */
   readonly itemisesResults: boolean;
   /** If the cluster admits by party, the context of an operation and the `caller()` of a question name that party. */
   readonly namesCallersParty: boolean;

@@ -1,6 +1,7 @@
 /** Runs the timers that are due in a slot, before the slot's bundles. Each timer runs once, whatever its result. */
 import {
   assert,
+  fromHex,
   type Behaviours,
   type Digest,
   type Hasher,
@@ -10,13 +11,14 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
-import { decodeResult } from "@narses/wire";
+import { decodeResult, encodeResult } from "@narses/wire";
 import { BUNDLE_RESULT_BYTES_MAX, RESULT_BYTES_MAX, TIMERS_PER_SLOT_MAX } from "../limits.ts";
 import { appVersionIn } from "./app-version.ts";
 import type { Interceptor } from "./intercept.ts";
 import { NOT_EXECUTED, runOperation, type BundleContext } from "./operation.ts";
 import { Overlay } from "../state/overlay.ts";
 import type { SharedValues } from "../state/shared-values.ts";
+import { SALT_KEY } from "../state/state-keys.ts";
 import { randomNumbers, TIMERS_PLACE } from "./random.ts";
 import { dueTimers, removeTimer, type Timer } from "../timers/timers.ts";
 import type { Meter } from "../work/meter.ts";
@@ -56,7 +58,7 @@ export interface SlotTime {
 export function runDue(
   options: DueOptions,
   slot: SlotTime,
-): { readonly results: readonly Uint8Array[]; readonly failed: readonly FailedTimer[] } {
+): { readonly results: readonly Uint8Array[]; readonly fired: number; readonly failed: readonly FailedTimer[] } {
   const { meter, onWork } = options;
   const timers = dueTimers(
     options.state,
@@ -80,7 +82,20 @@ export function runDue(
     if (decoded.ok && decoded.value.status !== "ok")
       failed.push({ id: timer.id, seq: slot.seq, code: decoded.value.code, message: decoded.value.message });
   }
-  return { results, failed };
+  const fired = results.length;
+  if (fired > 0 && options.does.itemisesResults) results.push(saltOf(options.state));
+  return { results, fired, failed };
+}
+
+/**
+ * A receipt holds a hash over the results of the timers, and its holder must not be able to check a guess about them.
+ * They therefore end with a root of the state that no header names. Only a reader of the whole state can compute it.
+ */
+function saltOf(state: StateStore): Uint8Array {
+  state.put(SALT_KEY, Uint8Array.of(1));
+  const salt = fromHex(state.root());
+  state.delete(SALT_KEY);
+  return encodeResult({ status: "ok", value: salt });
 }
 
 function runTimer(

@@ -211,7 +211,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
         stateRoot: hasOwnStateRoot(parameters, seq) ? state.root() : parent.header.stateRoot,
       };
       head = { header, hash: blockHash(hasher, header) };
-      const operations = results.reduce((sum, own) => sum + own.length, 0);
+      const operations = ordered + timers.fired;
       logger.debug({ seq, operations, block: head.hash }, "slot executed");
       return {
         block: { header, batch, results, certificate },
