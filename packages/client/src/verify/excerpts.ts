@@ -1,5 +1,15 @@
 /** Cuts the receipt of one operation out of the receipt of its bundle, and reads receipts of both forms. */
-import { assert, behavioursOf, toHex, type Bundle, type BundleReceipt, type Digest, type Receipt } from "@narses/core";
+import {
+  assert,
+  behavioursOf,
+  toHex,
+  type Bundle,
+  type BundleReceipt,
+  type Digest,
+  type ExcerptReceipt,
+  type Receipt,
+  type ReceiptHead,
+} from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { itemised, type OperationTree } from "@narses/wire";
 import type { Membership } from "../cluster/membership.ts";
@@ -8,6 +18,20 @@ import { orderingEpoch } from "../epochs/bounds.ts";
 /** Returns whether the epoch that has ordered a slot commits to each operation of a bundle separately. */
 export const isItemised = (signers: Membership, seq: number): boolean =>
   behavioursOf(orderingEpoch(signers, seq).cluster.parameters).itemisesResults;
+
+/** The receipts of one bundle share their `path`. */
+const treesByPath = new WeakMap<ReceiptHead["path"], OperationTree>();
+
+/** Most callers never look at a receipt, so its excerpt is cut only when it is read or copied. */
+const EXCERPT: PropertyDescriptor = {
+  enumerable: true,
+  configurable: true,
+  get(this: ReceiptHead) {
+    const value = treesByPath.get(this.path)?.excerpt(this.operation);
+    Reflect.defineProperty(this, "excerpt", { value, writable: true });
+    return value;
+  },
+};
 
 /** Returns what gives a caller the receipt of each operation. `tree` is absent if the bundle has a plain leaf. */
 export function receiptsOf(
@@ -22,9 +46,10 @@ export function receiptsOf(
   // These are views of a message that also holds the other results.
   const path = whole.path.map((hash) => new Uint8Array(hash));
   const outcomes = whole.outcomes.map(({ body, bytes }) => ({ body, bytes: new Uint8Array(bytes) }));
+  treesByPath.set(path, tree);
   return (operation) => {
-    const excerpt = tree.excerpt(operation);
-    return { version, header, outcomes, leafIndex, leafCount, path, excerpt, operation };
+    const head: ReceiptHead = { version, header, outcomes, leafIndex, leafCount, path, operation };
+    return Object.defineProperty(head, "excerpt", EXCERPT) as ExcerptReceipt;
   };
 }
 

@@ -7,6 +7,9 @@ import { copyInto, InvariantViolation, pieceOf } from "@narses/core";
 /** A buffer that has grown beyond this size is released after use. */
 const KEEP_BYTES_MAX = 1 << 20;
 
+/** Up to this size, a loop copies faster than `subarray` and `set`. */
+const LOOP_BYTES_MAX = 48;
+
 function unrepresentable(what: string, value: unknown): InvariantViolation {
   return new InvariantViolation(`cannot encode ${String(value)} as ${what}`);
 }
@@ -120,6 +123,13 @@ export class Writer {
   raw(bytes: Uint8Array): void {
     const at = this.advance(bytes.length);
     this.buffer.set(bytes, at);
+  }
+
+  /** Writes `length` bytes from the offset `from`. For a few bytes, that is quicker than `raw` with a view. */
+  part(bytes: Uint8Array, from: number, length: number): void {
+    if (length > LOOP_BYTES_MAX) return this.raw(bytes.subarray(from, from + length));
+    const at = this.advance(length);
+    for (let i = 0; i < length; i++) this.buffer[at + i] = bytes[from + i] ?? 0;
   }
 
   /** Writes the length of each part as a u32, then the parts. `bytes` is their total length. */

@@ -24,17 +24,20 @@ export interface OperationTree {
   excerpt(index: number): Excerpt;
 }
 
+type Shown = Pick<Excerpt, "kind" | "payload" | "result">;
+
 /** Used by one call at a time. */
 const scratch = new Writer(4 << 10);
 
-function operationHash(hasher: Hasher, shown: Pick<Excerpt, "salt" | "kind" | "payload" | "result">): Uint8Array {
+/** Hashes operation `index`, given the salts of all operations. */
+function operationHash(hasher: Hasher, salts: Uint8Array, index: number, shown: Shown): Uint8Array {
   const w = scratch.begin();
   w.raw(DOMAIN.operation);
-  w.raw(shown.salt);
+  w.part(salts, SALT_BYTES * index, SALT_BYTES);
   w.u8(shown.kind);
   w.u32(shown.payload.length);
   w.raw(shown.payload);
-  w.raw(shown.result);
+  w.part(shown.result, 0, shown.result.length);
   const hash = hasher.sha256(w.written());
   w.release();
   return hash;
@@ -60,18 +63,16 @@ export function operationTree(hasher: Hasher, bundle: Bundle, results: readonly 
   const seed = concatBrief([DOMAIN.salts, bytes.subarray(-SIGNATURE_BYTES)]);
   const salts = hasher.shake256(seed, SALT_BYTES * operationCount);
   const table = new DataView(bytes.buffer, bytes.byteOffset + TABLE_AT);
-  let at = TABLE_AT + OPERATION_ENTRY_BYTES * operationCount;
-  let hashes = new Uint8Array(DIGEST_BYTES * operationCount);
-  const shown = results.map((result, i) => {
-    const one = {
-      salt: salts.subarray(SALT_BYTES * i, SALT_BYTES * (i + 1)),
-      kind: table.getUint8(OPERATION_ENTRY_BYTES * i),
-      payload: bytes.subarray(at, (at += table.getUint32(OPERATION_ENTRY_BYTES * i + 1))),
-      result,
-    };
-    hashes.set(operationHash(hasher, one), DIGEST_BYTES * i);
-    return one;
+  const starts = [TABLE_AT + OPERATION_ENTRY_BYTES * operationCount];
+  for (let i = 0; i < operationCount; i++)
+    starts.push((starts[i] as number) + table.getUint32(OPERATION_ENTRY_BYTES * i + 1));
+  const shownAt = (i: number): Shown => ({
+    kind: table.getUint8(OPERATION_ENTRY_BYTES * i),
+    payload: bytes.subarray(starts[i], starts[i + 1]),
+    result: results[i] as Uint8Array,
   });
+  let hashes = new Uint8Array(DIGEST_BYTES * operationCount);
+  for (let i = 0; i < operationCount; i++) hashes.set(operationHash(hasher, salts, i, shownAt(i)), DIGEST_BYTES * i);
   const levels: Uint8Array[][] = [];
   while (hashes.length > DIGEST_BYTES) {
     const groups: Uint8Array[] = [];
@@ -84,7 +85,8 @@ export function operationTree(hasher: Hasher, bundle: Bundle, results: readonly 
   return {
     leaf: leafOf({ bundleDigest, publicKey, ridFirst, operationCount }, hashes),
     excerpt(index) {
-      const { salt, kind, payload, result } = shown[index] as (typeof shown)[number];
+      const { kind, payload, result } = shownAt(index);
+      const salt = salts.subarray(SALT_BYTES * index, SALT_BYTES * (index + 1));
       // A view would keep the whole bundle in its buffer, and `structuredClone` copies that.
       const copy = concat([publicKey, salt, payload, result]);
       let from = 0;
@@ -116,7 +118,7 @@ export function groupLengths(index: number, count: number): readonly number[] {
 
 /** Returns the leaf that an excerpt leads to, or undefined if a group lacks the hash that belongs at its place. */
 export function excerptLeaf(hasher: Hasher, excerpt: Excerpt, index: number): Uint8Array | undefined {
-  let node = operationHash(hasher, excerpt);
+  let node = operationHash(hasher, excerpt.salt, 0, excerpt);
   let position = index;
   for (const group of excerpt.groups) {
     const at = DIGEST_BYTES * (position % GROUP_SIZE);
