@@ -23,3 +23,4 @@ export {
   type LoadKeyOptions,
 } from "./key-file-format.ts";
 export { namedTestKey } from "./test-keys.ts";
+export { keysShownBy } from "./state-pages.ts";

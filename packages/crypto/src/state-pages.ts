@@ -1,5 +1,5 @@
 /** Looks a key up in the untrusted pages of a state proof. The caller ties the first page to the root. */
-import { bytesEqual, type Hasher } from "@narses/core";
+import { bytesEqual, type Hasher, type StateProof } from "@narses/core";
 
 export const HASH_BYTES = 32;
 /** The maximum length of a key in UTF-8 bytes. A longer key has no proof. */
@@ -84,6 +84,12 @@ function childFor(branch: Uint8Array, keyHash: Uint8Array, depth: number): Uint8
   for (let at = PAGE_HEADER_BYTES; at < branch.length; at += CHILD_BYTES)
     if (cells.includes(branch[at] ?? 0)) return branch.subarray(at + CHILD_BYTES - HASH_BYTES, at + CHILD_BYTES);
   return undefined;
+}
+
+/** Returns the number of keys that a verified proof shows. Only the first page that is no branch has entries. */
+export function keysShownBy({ page, subpages = [] }: StateProof): number {
+  const counts = [page, ...subpages].map((each) => (each.length === 0 ? 0 : viewOf(each).getUint32(4)));
+  return counts.find((count) => count > 0) ?? 0;
 }
 
 /** `subpages` must be exactly those on the way from `top` to the value, or to the page that shows its absence. */

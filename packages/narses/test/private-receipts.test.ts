@@ -1,5 +1,5 @@
 /** A receipt shows one operation, on every way on which a caller gets one. */
-import { writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { requestId } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -91,4 +91,18 @@ test("a bundle that executed before the upgrade to excerpts is still answered af
   await client.submit(0);
   expect(client.epochs.current.cluster.parameters.executionVersion).toBe(3);
   expect(await client.forward(bytes, { timeoutMs: 60_000 })).toMatchObject(answers);
+});
+
+test("`read --prove` saves no proof that shows other keys, unless it is told to", async () => {
+  const full = new Site();
+  onTestFinished(() => full.close());
+  const fill = "for (let i = 0; i < 20_000; i++) store.put(`row/${i}`, i)";
+  writeFileSync(full.path("app.mjs"), `export const app = { apply(_, { store }) { ${fill}; } };`);
+  await full.createCluster({ replicas: 1, parameters: { stateBits: 12, workMax: 0 } });
+  await full.ok("submit null --dir @old");
+  const read = "read row/7 --dir @old --prove @row.proof";
+  await expect(full.ok(read)).rejects.toThrow("PROOF_SHOWS_OTHER_KEYS");
+  expect(existsSync(full.path("row.proof"))).toBe(false);
+  await full.ok(`${read} --with-other-keys`);
+  expect(await full.ok("verify state @row.proof --dir @old")).toMatchObject({ valid: true, value: 7 });
 });

@@ -89,7 +89,7 @@ test("a cluster whose page is full adopts the rule, and then proves, transfers, 
   expect((await client.read(TINY)).value).toHaveLength(10);
   expect((await client.read(FIRST_LARGE)).value).toHaveLength(LARGE);
   expect((await client.read(ABSENT)).value).toBeUndefined();
-  await site.ok(`read ${TINY} --prove @proof --dir @old`);
+  await site.ok(`read ${TINY} --prove @proof --with-other-keys --dir @old`);
   expect(statSync(site.path("proof")).size).toBeLessThan(30_000);
 
   await site.replicas.pop()?.stop();

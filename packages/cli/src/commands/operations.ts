@@ -15,6 +15,11 @@ interface SubmitFlags extends ClientFlags, AppFlags {
   readonly idempotencyKey?: string;
 }
 
+interface ReadFlags extends ClientFlags {
+  readonly prove?: string;
+  readonly withOtherKeys?: boolean;
+}
+
 interface QueryFlags extends ClientFlags, AppFlags {
   readonly consistency: "ordered" | "fast";
   readonly receipt?: string;
@@ -117,30 +122,29 @@ async function query(context: CommandContext, args: Args, flags: QueryFlags, pro
 async function read(
   { signal, output }: CommandContext,
   args: Args,
-  flags: ClientFlags & { readonly prove?: string },
+  flags: ReadFlags,
   product: Product,
 ): Promise<undefined> {
   const key = argument(args, 0);
-  const [{ readCurrent }, { requireNewFile }, { saveStateReceipt }, { clusterFileFor }] = await Promise.all([
-    import("@narses/client"),
-    import("../receipts/new-file.ts"),
-    import("../receipts/state-file.ts"),
-    import("../receipts/cluster-file-for.ts"),
-  ]);
+  const [{ readCurrent }, { requireNewFile }, { requireNoOtherKeys, saveStateReceipt }, { clusterFileFor }] =
+    await Promise.all([
+      import("@narses/client"),
+      import("../receipts/new-file.ts"),
+      import("../receipts/state-file.ts"),
+      import("../receipts/cluster-file-for.ts"),
+    ]);
   const file = flags.prove;
   if (file !== undefined) requireNewFile(file);
   await withConnection(flags, { signal, note: output.note }, async ({ client, epochs }) => {
     const proof = await readCurrent(client as AppClient, signal, (atLeastSeq) =>
       client.read(key, { atLeastSeq, signal }),
     );
+    if (file !== undefined && flags.withOtherKeys !== true) requireNoOtherKeys(proof, epochs);
     if (file !== undefined) saveStateReceipt(file, proof, epochs.file);
     const cluster = file === undefined ? undefined : await clusterFileFor(file, epochs.file, flags, output);
     const { present, value, seq, timestampMs, signers } = proof;
     const kept =
-      file === undefined
-        ? ""
-        : `\nproof in ${file}: ${product.name} verify state ${file} --cluster ${cluster}` +
-          "\nThat file also shows the other keys on this page of the state. For a third party, use `query --receipt`.";
+      file === undefined ? "" : `\nproof in ${file}: ${product.name} verify state ${file} --cluster ${cluster}`;
     const age =
       `as of block ${seq} (${new Date(timestampMs).toISOString()}), ` +
       `proven by a checkpoint of replicas ${signers.join(", ")}`;
@@ -200,9 +204,10 @@ export function registerOperations(program: Command, runner: Runner, product: Pr
   const readCommand = program
     .command("read <KEY>")
     .description("read the current value of one key of the replicated state, with a proof")
-    .option("--prove <FILE>", "save the proof; it verifies offline with `verify state`");
+    .option("--prove <FILE>", "save the proof; it verifies offline with `verify state`")
+    .option("--with-other-keys", "save the proof even if it shows other keys and their values");
   runner.run(
     examples(addClusterOptions(readCommand, { signs: true }), [`${name} read total --prove total.proof`]),
-    (context, args, flags: ClientFlags & { readonly prove?: string }) => read(context, args, flags, product),
+    (context, args, flags: ReadFlags) => read(context, args, flags, product),
   );
 }

@@ -1,6 +1,7 @@
 /** Reads and writes a state receipt as one small JSON document. Verification trusts only the `receipt` bytes. */
-import { bareProofIn, type StaleAnswer } from "@narses/client";
-import type { ClusterConfig } from "@narses/core";
+import { bareProofIn, type Epochs, type StaleAnswer } from "@narses/client";
+import { assert, type ClusterConfig } from "@narses/core";
+import { keysShownBy } from "@narses/crypto";
 import { RECEIPT_TYPE } from "@narses/gateway";
 import { readInputFile } from "@narses/storage/input-file";
 import { CommandError, EXIT } from "../failure.ts";
@@ -10,6 +11,18 @@ import { isBase64, jsonProblem, parseProofJson } from "./proof-text.ts";
 const TYPE = "narses-state-receipt";
 /** Files above this size are not read. It allows for one page of the state in base64, plus the other fields. */
 const STATE_FILE_BYTES_MAX: number = 32 << 20;
+
+/** @throws CommandError PROOF_SHOWS_OTHER_KEYS unless the verified proof shows at most its own key. */
+export function requireNoOtherKeys({ receipt, present }: StaleAnswer, epochs: Epochs): void {
+  const decoded = epochs.in(receipt).codec.decodeStateReceipt(receipt);
+  assert(decoded.ok, "a verified proof can be decoded");
+  const others = keysShownBy(decoded.value.proof) - (present ? 1 : 0);
+  if (others === 0) return;
+  const message =
+    `nothing was saved, because this proof also shows the other keys on its page of the state (${others}), with their ` +
+    "values. For a third party, use `query --receipt`. If the receiver may see all data, add --with-other-keys";
+  throw new CommandError("PROOF_SHOWS_OTHER_KEYS", EXIT.usage, message, { field: "prove", others });
+}
 
 /**
  * Writes the proof that `client.read` returned to a new file, which `verify state` can check offline.
