@@ -3,6 +3,7 @@ import {
   allEntries,
   AppRejection,
   defineStateMachine,
+  fromHex,
   RANGE_LIMIT_MAX,
   type OrderedReader,
   seqNum,
@@ -19,7 +20,7 @@ import * as fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { createExecutor, digestOf, type ExecutedSlot } from "../src/executor/executor.ts";
 import { nextTimer } from "../src/timers/timers.ts";
-import { guardDeterminism } from "../src/index.ts";
+import { CONFIG_KEY, guardDeterminism } from "../src/index.ts";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { checkAppVersion, noteAppVersion } from "../src/executor/app-version.ts";
 import { DECODED_VALUES_MAX, TIMERS_PER_SLOT_MAX } from "../src/limits.ts";
@@ -339,12 +340,13 @@ describe("timers", () => {
     const salts = ["one secret", "another secret"].map((secret) => {
       const { run, slot, state } = rigOf(doing(acts));
       state.put("a/secret", encodePayload(secret));
+      state.put(CONFIG_KEY, fromHex(tools.clusterId));
       run(1_000, "later");
       const rootBefore = state.root();
       const { block } = slot(1_100);
       const salt = toHex(valueOf(block.results[0]?.[1] as Uint8Array) as Uint8Array);
       expect([rootBefore, block.header.stateRoot]).not.toContain(salt);
-      expect(state.get("c/salt")).toBeUndefined();
+      expect(state.get(CONFIG_KEY)).toEqual(fromHex(tools.clusterId));
       return salt;
     });
     expect(new Set(salts).size).toBe(2);
@@ -384,6 +386,13 @@ describe("timers", () => {
     expect(nextTimer(state)).toBeUndefined();
     run(2_000, "again");
     expect([slot(2_000), slot(2_000)].map((each) => timersOf(each).length)).toEqual([1, 1]);
+  });
+
+  test("that fill a slot leave a block that can be read again", () => {
+    const { run, slot } = rigOf(doing({ ...acts, ring: () => null }));
+    run(1_000, "many");
+    const { block } = slot(1_001);
+    expect(tools.codec.decodeBlock(tools.codec.encodeBlock(block)).results).toEqual(block.results);
   });
 
   test("that do not fit in one slot run in the following slots, in order", () => {

@@ -18,7 +18,7 @@ import type { Interceptor } from "./intercept.ts";
 import { NOT_EXECUTED, runOperation, type BundleContext } from "./operation.ts";
 import { Overlay } from "../state/overlay.ts";
 import type { SharedValues } from "../state/shared-values.ts";
-import { SALT_KEY } from "../state/state-keys.ts";
+import { CONFIG_KEY } from "../state/state-keys.ts";
 import { randomNumbers, TIMERS_PLACE } from "./random.ts";
 import { dueTimers, removeTimer, type Timer } from "../timers/timers.ts";
 import type { Meter } from "../work/meter.ts";
@@ -92,9 +92,12 @@ export function runDue(
  * They therefore end with a root of the state that no header names. Only a reader of the whole state can compute it.
  */
 function saltOf(state: StateStore): Uint8Array {
-  state.put(SALT_KEY, Uint8Array.of(1));
+  const clusterId = state.get(CONFIG_KEY)?.slice();
+  // A value of the same length fits even a page that is full.
+  state.put(CONFIG_KEY, new Uint8Array(clusterId?.length ?? 1));
   const salt = fromHex(state.root());
-  state.delete(SALT_KEY);
+  if (clusterId === undefined) state.delete(CONFIG_KEY);
+  else state.put(CONFIG_KEY, clusterId);
   return encodeResult({ status: "ok", value: salt });
 }
 

@@ -9,9 +9,6 @@ export const APP_VERSION_KEY = "c/app-version";
 /** The key of the hash of that version's rules file. It is absent if the parties have approved none. */
 export const APP_HASH_KEY = "c/app-hash";
 
-/** This key exists only for a moment, while a slot derives the salt of its timers. */
-export const SALT_KEY = "c/salt";
-
 /** The prefix of the application's timer records. */
 export const TIMER_PREFIX = "t/";
 /** Returns whether operations write this key. All other keys are the framework's bookkeeping for bundles. */

@@ -42,7 +42,8 @@ export function decodeBlock(c: Context, bytes: Uint8Array): Block {
     const certificate = r.flag("block certificate") ? readCommitCertificate(r, c) : undefined;
     const count = r.count("block results count", r.u16("block results count"), BATCH_BUNDLES_MAX, 2);
     const results: Uint8Array[][] = [];
-    for (let i = 0; i < count; i++) results.push(readResults(r, c.parameters.bundleOperationsMax));
+    // The results of a slot's timers end with a salt.
+    for (let i = 0; i < count; i++) results.push(readResults(r, c.parameters.bundleOperationsMax + 1));
     const batch = header.batchDigest === NULL_DIGEST ? undefined : readBatchOf(r, c, header.batchDigest);
     return { header, batch, results, certificate };
   });
