@@ -70,6 +70,10 @@ test("an async handler is a type error, and is refused at run time", () => {
   expect(() => defineApplication({ operation, handlers, question, questions: waiting as never })).toThrow(TypeError);
 });
 
+test("an application without handlers is told what to add", () => {
+  expect(() => defineApplication({ operation, apply: () => 0 } as never)).toThrow(/no `handlers`.*defineStateMachine/);
+});
+
 test("the single query function of a stored rules file keeps working, but not beside questions", async () => {
   const stored = { operation, handlers, question, query: ({ type }: { type: string }) => type.length };
   expect((await createTestBench(defineApplication(stored))).query({ type: "total" })).toBe(5);
