@@ -107,6 +107,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "coordination/gateway",
   "coordination/machine",
   "mirror/core",
+  "rules/register",
   "rules/sources",
 ]);
 

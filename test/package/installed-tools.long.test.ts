@@ -31,7 +31,7 @@ test.each(["nodenext", "bundler"])(
   (moduleResolution) => {
     const files = ["typed.ts", "tally.ts"];
     for (const file of files) copyFileSync(here(file), project.path(file));
-    const entries = ["", "/client", "/admin", "/testing", "/simulator", "/cli", "/protocol"];
+    const entries = ["", "/client", "/admin", "/testing", "/simulator", "/cli", "/protocol", "/register"];
     files.push(...entries.map((entry) => writeResults(project, `narses${entry}`)));
     const compilerOptions = {
       strict: true,

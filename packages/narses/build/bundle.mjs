@@ -20,6 +20,7 @@ const external = Object.keys({ ...manifest.dependencies, ...manifest.optionalDep
 export const ENTRIES = {
   index: "packages/narses/src/index.ts",
   client: "packages/narses/src/client.ts",
+  register: "packages/narses/src/register.ts",
   simulator: "packages/narses/src/simulator.ts",
   testing: "packages/narses/src/testing.ts",
   admin: "packages/narses/src/admin.ts",
@@ -153,7 +154,7 @@ export async function bundleForNode(outdir, entries, names = {}) {
   return metafile;
 }
 
-/** Bundles `narses/client` and `narses/protocol` for browsers. An import of a Node module fails the build. */
+/** Bundles the entries that browsers may load. An import of a Node module fails the build. */
 export async function bundleForBrowsers(outdir) {
   const { metafile } = await build({
     absWorkingDir: root,
@@ -161,6 +162,7 @@ export async function bundleForBrowsers(outdir) {
     // verifies or uses a gateway loads no libp2p.
     entryPoints: {
       client: ENTRIES.client,
+      register: ENTRIES.register,
       protocol: ENTRIES.protocol,
       offline: "packages/client/src/index.ts",
       connect: "packages/connect/src/anywhere.ts",

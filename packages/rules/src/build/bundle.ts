@@ -4,11 +4,11 @@
  */
 import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
-import { basename, dirname, extname } from "node:path";
+import { basename, dirname, extname, join } from "node:path";
 import { refusal } from "../refusal.ts";
 import type { BuildFailure, Loader, Message, OnLoadResult, OnResolveArgs, OnResolveResult, PluginBuild } from "esbuild";
 import { FROM_NARSES, FROM_NODE } from "../provided.ts";
-import { sourceAt, type Source } from "./names.ts";
+import { REGISTER, REGISTER_FOLDER, sourceAt, type Source } from "./names.ts";
 import { patchZod } from "./patches.ts";
 
 export interface Bundle {
@@ -39,9 +39,11 @@ const NARSES = Object.keys(FROM_NARSES)
 const refused = (text: string): OnResolveResult => ({ errors: [{ text }] });
 
 /** Returns the result for a module that is not bundled, or undefined for any other. */
-function resolveProvided({ path, importer }: OnResolveArgs): OnResolveResult | undefined {
+function resolveProvided({ path, importer, resolveDir }: OnResolveArgs): OnResolveResult | undefined {
   if (importer === "narses") return { path, external: true };
   if (["narses", "narses/client", "narses/protocol"].includes(path)) return { path: "narses", namespace: NAMESPACE };
+  if (resolveDir === REGISTER_FOLDER && path.startsWith("@narses/")) return { path: "narses", namespace: NAMESPACE };
+  if (path === REGISTER) return undefined;
   if (/^@?narses\//.test(path)) return refused(`rules cannot import ${path}; move that import to another module`);
   if (!isBuiltin(path)) return undefined;
   const name = path.replace(/^node:/, "");
@@ -81,7 +83,8 @@ class Sources {
     const { kind } = args;
     const { path, resolveDir } =
       args.importer === ENTRY ? { path: this.#entry, resolveDir: dirname(this.#entry) } : args;
-    const found = await build.resolve(path, { kind, resolveDir, pluginData: this });
+    const target = path === REGISTER ? join(REGISTER_FOLDER, "index.ts") : path;
+    const found = await build.resolve(target, { kind, resolveDir, pluginData: this });
     if (found.errors.length > 0) return { errors: found.errors };
     if (!Object.hasOwn(LOADERS, extname(found.path)))
       return refused(`rules cannot import ${path}, because it is a native module, or is neither code nor JSON`);
@@ -94,7 +97,8 @@ class Sources {
         `${known.path} and ${source.path} differ, but both are ${source.name}; install the packages again`,
       );
     this.byPath.set(own, known);
-    return { path: own, namespace: NAMESPACE, sideEffects: found.sideEffects };
+    // A checkout and an installed package have different manifests above the register, and must give the same file.
+    return { path: own, namespace: NAMESPACE, sideEffects: source.dependency === REGISTER || found.sideEffects };
   }
 
   setup(build: PluginBuild): void {
@@ -109,7 +113,8 @@ class Sources {
     const text = readFileSync(path, "utf8").replaceAll("\r\n", "\n");
     const loader = LOADERS[extname(path)] ?? "js";
     const resolveDir = dirname(path);
-    if (dependency !== undefined || loader === "json" || this.#keepsLines)
+    const isLibrary = dependency !== undefined && dependency !== REGISTER;
+    if (isLibrary || loader === "json" || this.#keepsLines)
       return { contents: dependency?.startsWith("zod@") === true ? patchZod(text) : text, loader, resolveDir };
     return { contents: await withoutComments(text, loader, basename(name)), loader: "js", resolveDir };
   }

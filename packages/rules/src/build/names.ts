@@ -3,7 +3,8 @@
  * show where the project lies, or how its packages are laid out.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { dirname, join, relative, sep } from "node:path";
+import { basename, dirname, join, relative, sep } from "node:path";
+import { fileURLToPath } from "node:url";
 
 interface Manifest {
   readonly folder: string;
@@ -22,6 +23,10 @@ export interface Source {
   readonly isInModulePackage: boolean;
 }
 
+/** Rules get this entry of Narses bundled, like a library, so that their hash covers its code. */
+export const REGISTER = "narses/register";
+export const REGISTER_FOLDER: string = join(fileURLToPath(new URL("../../", import.meta.url)), "src", "register");
+
 /** Returns the manifests above a folder, nearest first. */
 function manifestsAbove(folder: string): readonly Manifest[] {
   const path = join(folder, "package.json");
@@ -35,6 +40,9 @@ const between = (from: string, to: string): string => relative(from, to).split(s
 
 /** `entry` and `path` are real paths. */
 export function sourceAt(path: string, entry: string): Source {
+  // The name has no version, so a release that leaves the register alone changes no hash.
+  if (dirname(path) === REGISTER_FOLDER)
+    return { name: `${REGISTER}/${basename(path)}`, path, dependency: REGISTER, isInModulePackage: true };
   const manifests = manifestsAbove(dirname(path));
   // A folder within a package may have a manifest that only sets the type of its modules.
   const owner = manifests.find(({ name }) => name !== undefined);
