@@ -69,6 +69,7 @@ export const SECTIONS: readonly Section[] = [
       "live",
       "browsers",
       "users",
+      "register",
       "secrets",
       "own-program",
       "testing",
