@@ -1,4 +1,5 @@
 /** Follows the manual's page on users with the packed tarball, a real OpenID provider and real browsers. */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import {
@@ -9,14 +10,17 @@ import {
   fromHex,
   generateSeed,
   loadCluster,
+  loadKeyFile,
   parseClusterFile,
   signingKeyFromSeed,
   toHex,
   type AsyncSigningKey,
 } from "narses";
+import { signConsent } from "narses/register";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { consentText, type Settings } from "../../apps/docs/examples/users/messages.ts";
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { openingText, type Settings } from "../../apps/docs/examples/users/messages.ts";
+import { open } from "../../apps/docs/examples/users/seal.ts";
 import { findChromium, launchChromium } from "../browser/chromium.ts";
 import { Follower, type Edit, type Shell } from "../docs/follower.ts";
 import { Project } from "../package/project.ts";
@@ -29,6 +33,7 @@ import { firefoxTab, type Tab } from "./browsers.ts";
 const PAGE = fileURLToPath(new URL("../../apps/docs/build/users.md", import.meta.url));
 const COMPANIES = ["acme", "birch", "cobalt", "delta"];
 const MARKUP = "<img src=x onerror=alert(1)> & <b>bold</b>";
+const SECRET = "the premium is 12,000";
 const ENDED = "Your login has ended.";
 
 let reader: Follower;
@@ -130,6 +135,7 @@ async function found(): Promise<void> {
   for (const command of ["narses build", "paste", "narses init"]) await reader.follow(command).ends();
   const [, fingerprint = ""] = /--fingerprint (\S+)/.exec(await reader.follow("member review").ends()) ?? [];
   await each(async (company) => {
+    await reader.follow("check-party.ts", ["acme", company]).ends();
     await reader.follow("member join", ["acme", company], ["FINGERPRINT", fingerprint]).ends();
     await reader.follow("narses start", ["acme", company]).prints(/^ready/m);
   });
@@ -174,9 +180,34 @@ async function expectNoForgedLogin(url: string): Promise<void> {
   const other = signingKeyFromSeed(generateSeed());
   const [attempt, until] = [String(begun["attempt"]), time + 300_000];
   const clusterId = clusterIdOf(await clusterOf("acme"));
-  const signature = toHex(other.sign(consentText({ clusterId, party, sponsor, purpose: attempt, until })));
-  const consent = { key: toHex(other.publicKey), until, signature };
+  const consent = await signConsent(other, { clusterId, party, sponsor, purpose: attempt, until });
   expect((await post(`${url}/enrol`, { attempt, search, consent })).status).toBe(400);
+}
+
+/** Returns all texts and byte strings within a value. */
+function leavesOf(value: unknown): Buffer[] {
+  if (typeof value === "string" || value instanceof Uint8Array) return [Buffer.from(value)];
+  return typeof value === "object" && value !== null ? Object.values(value).flatMap(leavesOf) : [];
+}
+
+/** Reads every block and the whole state with a company's reader key. */
+async function readAsOperator(company: string) {
+  const key = signingKeyFromSeed(loadKeyFile(join(reader.directory, `${company}-gateway.key`)).seed);
+  await using client = await connect({ cluster: await clusterOf(company), key });
+  const { seq } = await client.query({ type: "notes" });
+  const blocks = await Array.fromAsync(client.blocks({ from: 1, to: seq }));
+  const { entries } = await client.readRange({ limit: 200 });
+  expect(entries.length).toBeLessThan(200);
+  const identities = [readFileSync(join(reader.directory, `${company}.age`), "utf8").trim()];
+  return { blocks, entries, identities };
+}
+
+/** Asks a login server to open a note, and returns the HTTP status. */
+async function askToOpen(url: string, row: string, signer: AsyncSigningKey, claimed = signer): Promise<number> {
+  const { sponsor, time } = (await (await fetch(`${url}/settings`)).json()) as Settings;
+  const until = time + 60_000;
+  const signature = toHex(new Uint8Array(await signer.sign(openingText(sponsor, row, until))));
+  return (await post(`${url}/open`, { row, reader: toHex(claimed.publicKey), until, signature })).status;
 }
 
 describe.runIf(hasPrograms("chromium", "firefox-esr"))("the example with logins", () => {
@@ -208,7 +239,7 @@ describe.runIf(hasPrograms("chromium", "firefox-esr"))("the example with logins"
     const page = await logIn(await newDevice(local(web)), "dora");
     await write(page, "hello");
     await shows(page, "li", "dora of acme: hello");
-    dev.process.stdin.write('.key alice\n{"type": "remove", "user": "dora"}\n');
+    dev.process.stdin.write('.key alice\n{"type": "removeUser", "name": "dora"}\n');
     await shows(page, "[role=status]", ENDED);
 
     await reader.shell("echo 'export const saved = true;' >> app.ts").ends();
@@ -216,6 +247,52 @@ describe.runIf(hasPrograms("chromium", "firefox-esr"))("the example with logins"
     await page.reload();
     await logIn(page, "emil");
     await page.close();
+  });
+
+  test("hides a note that two of four companies share from the operator of a third", async () => {
+    // Each founding needs a folder of its own, and shares the installed packages.
+    const notes = reader.directory;
+    await reader.shell("mkdir sealed && cp *.ts index.html package.json sealed && ln -s ../node_modules sealed").ends();
+    reader.directory = join(notes, "sealed");
+    onTestFinished(() => void (reader.directory = notes));
+    await found();
+    await reader.shell("sed -i.old s/age1/age2/ delta.party").ends();
+    await reader.follow("check-party.ts", ["acme", "delta"]).ends(/do not join/, 1);
+    const [acme, birch, cobalt] = await Promise.all([startSite("acme"), startSite("birch"), startSite("cobalt")]);
+    async function newUser(url: string, name: string, company: string): Promise<Page> {
+      await reader.follow("echo alice", ["alice", name], ["acme", company]).ends();
+      const page = await logIn(await newDevice(url), name, company);
+      onTestFinished(() => page.close());
+      return page;
+    }
+    const alice = await newUser(acme.url, "alice", "acme");
+    const bob = await newUser(birch.url, "bob", "birch");
+    const carol = await newUser(cobalt.url, "carol", "cobalt");
+    await write(alice, "in plain text");
+    await shows(alice, "li", "alice of acme: in plain text");
+    await alice.getByLabel("birch").check();
+    await write(alice, SECRET);
+    const heading = "alice of acme, sealed to acme and birch";
+    for (const page of [alice, bob]) await shows(page, "li:first-child", `${heading}: ${SECRET}`);
+    await shows(carol, "li:first-child", heading);
+
+    const { blocks, entries, identities } = await readAsOperator("cobalt");
+    for (const leaves of [leavesOf(blocks), leavesOf(entries)]) {
+      const has = (text: string): boolean => leaves.some((leaf) => leaf.includes(text));
+      expect(["in plain text", "age-encryption.org", SECRET].map(has)).toEqual([true, true, false]);
+    }
+    const { key, value } = entries.find((entry) => entry.key.startsWith("sealed/")) ?? expect.unreachable();
+    const { writer, sealed } = value as { writer: string; sealed: Uint8Array };
+    const row = key.slice("sealed/".length);
+    await expect(open(sealed, { writer, id: row }, identities)).rejects.toThrow("no identity matched");
+
+    const [own, foreign] = [await keyOf(bob), await keyOf(carol)];
+    expect({
+      recipient: await askToOpen(birch.url, row, own),
+      atItsOwnServer: await askToOpen(cobalt.url, row, foreign),
+      atTheRecipientsServer: await askToOpen(birch.url, row, foreign),
+      inTheRecipientsName: await askToOpen(birch.url, row, foreign, own),
+    }).toEqual({ recipient: 200, atItsOwnServer: 422, atTheRecipientsServer: 403, inTheRecipientsName: 403 });
   });
 
   test("lets one of four companies add a user, replace keys and remove the user, without an epoch", async () => {
@@ -242,24 +319,31 @@ describe.runIf(hasPrograms("chromium", "firefox-esr"))("the example with logins"
     await expectNoData(laptop, gateways);
 
     await reader.follow("sed -i").ends();
-    await reader.follow('"remove"').ends(/"removed"/);
+    await reader.follow('"removeUser"').ends(/"removed"/);
     await expectNoData(phone, gateways);
     await press(phone, "Log in");
     await answerProvider(phone, "alice");
     await shows(phone, "[role=alert]", "The login failed: the provider has not confirmed it.");
 
     const carol = await logIn(laptop, "carol");
-    await reader.follow("new-key.ts").ends();
+    await reader.follow("new-key.ts acme login").ends();
     await reader.follow("cat replace.json").ends(/"replaced"/);
     await expectNoData(carol, gateways);
-    await reader.follow('"remove"').ends(/ACCESS_DENIED/, 3);
-    await reader.follow("new-key.ts", ["login acme-login", "gateway acme-gateway"]).ends();
+    await reader.follow('"removeUser"').ends(/ACCESS_DENIED/, 3);
+    await reader.follow("new-key.ts acme login", ["login acme-login", "gateway acme-gateway"]).ends();
     await reader.follow("cat replace.json").ends(/"replaced"/);
     await Promise.all([acme.loginShell.stop("SIGTERM"), acme.gatewayShell.stop("SIGTERM")]);
     await acme.startGateway(["gateway.key", "gateway-2.key"]);
     await acme.startLogin(["server.ts", "server.ts --key acme-login-2.key"]);
     await write(await logIn(carol, "carol"), "back again");
     await shows(bob, "li", "carol of acme: back again", ...notes);
+
+    await reader.follow("new-key.ts acme bot").ends();
+    await reader.follow("cat bot.json").ends(/"added"/);
+    await reader.follow("Claims close").ends();
+    await shows(bob, "li:first-child", "the bot reminder of acme: Claims close on Friday.");
+    await reader.follow("removeWorker").ends(/"removed"/);
+    await reader.follow("Claims close").ends(/ACCESS_DENIED/, 3);
 
     const cluster = parseClusterFile(await (await fetch(`${birch.gateway}/cluster`)).text());
     expect(new Epochs(cluster).current.cluster.epoch).toBe(0);

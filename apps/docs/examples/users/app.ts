@@ -1,38 +1,58 @@
-import { defineApplication, type AppReader } from "narses/client";
-import { enrol, expire, foundParties, holderOf, remove, replace } from "./keys.ts";
-import { operation, question } from "./messages.ts";
+import { defineApplication, defineTable, fromHex, type AppReader, type AppStore } from "narses/client";
+import { defineRegister } from "narses/register";
+import { operation, question, writerOf } from "./messages.ts";
 
-interface Note {
-  readonly party: string;
-  readonly user: string;
-  readonly text: string;
-}
+export type Note = { party: string; user: string } & ({ text: string } | { row: string; to: string[] });
 
+const register = defineRegister({ workerRoles: ["bot"] });
+const sealedNotes = defineTable<{ writer: string; sealed: Uint8Array }>("sealed/");
 const notesIn = (store: AppReader): readonly Note[] => (store.get("notes") as Note[] | undefined) ?? [];
 
+/** Keeps the latest 20 notes. */
+function addNote(store: AppStore, note: Note): void {
+  const notes = [note, ...notesIn(store)];
+  for (const old of notes.splice(20)) if ("row" in old) sealedNotes.delete(store, old.row);
+  store.put("notes", notes);
+}
+
 export const app = defineApplication({
-  genesis: foundParties,
-  partyOf: (publicKey, { store }) => holderOf(publicKey, store)?.party,
-  // A gateway's mirror needs the blocks. Every other key gets only what the handlers and questions answer.
-  mayRead: (publicKey, { store }) => holderOf(publicKey, store)?.role === "gateway",
-  operation,
+  ...register.access,
+  operation: register.operation(operation),
   handlers: {
-    enrol,
-    remove,
-    replace,
-    expire,
+    ...register.handlers,
     write({ text }, context) {
       // A gateway's key has a party too, so every handler checks the role.
-      const holder = holderOf(context.publicKey, context.store);
-      if (holder?.role !== "user") throw context.refusal("NOT_ALLOWED", "only users write notes");
-      const note: Note = { party: holder.party, user: holder.user, text };
-      context.store.put("notes", [note, ...notesIn(context.store)].slice(0, 20));
+      const { party, role, name } = register.requireRole(context, "user", "bot");
+      addNote(context.store, { party, user: role === "bot" ? `the bot ${name}` : name, text });
+    },
+    writeSealed({ id, to, sealed }, context) {
+      const { party, name } = register.requireRole(context, "user");
+      const row = `${party}/${id}`;
+      if (sealedNotes.get(context.store, row) !== undefined) throw context.refusal("TAKEN", "this id is in use");
+      sealedNotes.put(context.store, row, { writer: writerOf(party, name), sealed });
+      addNote(context.store, { party, user: name, row, to });
     },
   },
   question,
   questions: {
-    me: (_question, { store, caller }) => holderOf(caller().publicKey, store) ?? null,
+    me: (_question, { store, caller }) => register.holderOf(store, caller().publicKey) ?? null,
     notes: (_question, { store }) => notesIn(store),
+    parties: (_question, { store }) => register.parties(store),
+    encryptionKeys: ({ parties }, { store, refusal }) =>
+      parties.map((party) => {
+        const key = register.encryptionKeyOf(store, party);
+        if (key === undefined) throw refusal("NOT_FOUND", `${party} has no encryption key`);
+        return key;
+      }),
+    sealed({ row, reader }, context) {
+      const { party } = register.requireRole(context, "login");
+      const holder = register.holderOf(context.store, fromHex(reader));
+      if (holder?.role !== "user" || holder.party !== party)
+        throw context.refusal("NOT_ALLOWED", `the reader is no user of ${party}`);
+      const found = sealedNotes.get(context.store, row);
+      if (found === undefined) throw context.refusal("NOT_FOUND", "there is no such note");
+      return found;
+    },
   },
 });
 

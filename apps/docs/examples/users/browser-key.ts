@@ -1,5 +1,5 @@
 /** Keeps a key in IndexedDB. A script of this origin can sign with it, but cannot read it. */
-import { toHex } from "narses/client";
+import { fromHex, toHex, type AsyncSigningKey } from "narses/client";
 
 export interface BrowserKey {
   readonly publicKey: string;
@@ -39,5 +39,7 @@ export async function generateKey(): Promise<Omit<BrowserKey, "attempt">> {
   return { publicKey, privateKey: pair.privateKey };
 }
 
-export const sign = async ({ privateKey }: BrowserKey, message: Uint8Array): Promise<Uint8Array> =>
-  new Uint8Array(await crypto.subtle.sign("Ed25519", privateKey, message.slice()));
+export const signerOf = ({ publicKey, privateKey }: BrowserKey): AsyncSigningKey => ({
+  publicKey: fromHex(publicKey),
+  sign: (message) => crypto.subtle.sign("Ed25519", privateKey, message.slice()),
+});

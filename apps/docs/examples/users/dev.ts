@@ -26,7 +26,10 @@ const web = express().use(async (request, response, next) => {
   const clusterId = clusterIdOf(cluster);
   if (current?.clusterId !== clusterId) {
     void current?.login.then((login) => login.close());
-    current = { clusterId, login: createLogin({ party: "acme", origin, gateway, cluster, key, provider }) };
+    current = {
+      clusterId,
+      login: createLogin({ party: "acme", origin, gateway, cluster, key, identities: [], provider }),
+    };
     current.login.catch(() => (current = undefined));
   }
   (await current.login).web(request, response, next);

@@ -2,44 +2,34 @@
 import { z } from "zod";
 
 export const hex32 = z.string().regex(/^[0-9a-f]{64}$/);
-const partyName = z.string().regex(/^[a-z0-9-]{1,40}$/);
-/** OpenID Connect allows a subject of up to 255 ASCII characters. */
-const user = z.string().regex(/^[ -~]{1,255}$/, "must have 1 to 255 ASCII characters");
-
-export const founders = z.record(partyName, z.object({ manager: hex32, login: hex32, gateway: hex32 }));
-
-/** A key's own signature over `consentText`. It is valid before the time `until`. */
-export const consent = z.object({ key: hex32, until: z.int(), signature: z.string().regex(/^[0-9a-f]{128}$/) });
-export type Consent = z.infer<typeof consent>;
+const id = z.string().regex(/^[0-9a-f-]{36}$/);
+/** A sealed note's row is its writer's party and its id, so no party can take another's row. */
+export const row = z.string().max(80);
+const parties = z
+  .array(z.string().regex(/^[a-z0-9-]{1,40}$/))
+  .min(1)
+  .max(8);
+/** Each recipient adds about 1,600 bytes. */
+const sealed = z.instanceof(Uint8Array).refine(({ length }) => length <= 16_384, "must have at most 16384 bytes");
 
 export const operation = z.discriminatedUnion("type", [
-  z.object({ type: z.literal("enrol"), user, attempt: hex32, consent }),
-  z.object({ type: z.literal("remove"), user }),
-  z.object({ type: z.literal("replace"), role: z.enum(["login", "gateway"]), consent }),
-  z.object({ type: z.literal("expire"), key: hex32 }),
   z.object({ type: z.literal("write"), text: z.string().min(1).max(200) }),
+  z.object({ type: z.literal("writeSealed"), id, to: parties, sealed }),
 ]);
-export type Op = z.infer<typeof operation>;
 
 export const question = z.discriminatedUnion("type", [
   z.object({ type: z.literal("me") }),
   z.object({ type: z.literal("notes") }),
+  z.object({ type: z.literal("parties") }),
+  z.object({ type: z.literal("encryptionKeys"), parties }),
+  z.object({ type: z.literal("sealed"), row, reader: hex32 }),
 ]);
 
-export interface Terms {
-  readonly clusterId: string;
-  readonly party: string;
-  /** The only key that may submit the consent: the login server's or the manager's. */
-  readonly sponsor: string;
-  /** The id of a login attempt, or the role "login" or "gateway". */
-  readonly purpose: string;
-  readonly until: number;
-}
+export const writerOf = (party: string, user: string): string => `${party}/${user}`;
 
-/** Returns what a key signs to join a party. The first item keeps it apart from everything else that the key signs. */
-export function consentText({ clusterId, party, sponsor, purpose, until }: Terms): Uint8Array {
-  return new TextEncoder().encode(JSON.stringify(["consent to enrol", clusterId, party, sponsor, purpose, until]));
-}
+/** Returns what a user's key signs to have a note opened by the login server with the key `server`. */
+export const openingText = (server: string, row: string, until: number): Uint8Array =>
+  new TextEncoder().encode(JSON.stringify(["open a sealed note", server, row, until]));
 
 /** What the login server tells its page. */
 export interface Settings {

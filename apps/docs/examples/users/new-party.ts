@@ -1,4 +1,6 @@
-/** Creates a party's three key files, and prints the party's part of the genesis. */
+/** Creates a party's key files, and prints the party's part of the genesis. */
+import { writeFileSync } from "node:fs";
+import { generateIdentity, identityToRecipient } from "age-encryption";
 import { createKeyFile, signingKeyFromSeed, toHex } from "narses";
 
 const [party] = process.argv.slice(2);
@@ -10,4 +12,7 @@ function create(role: string): string {
 }
 
 const keys = { manager: create("manager"), login: create("login"), gateway: create("gateway") };
-console.log(`${JSON.stringify(party)}: ${JSON.stringify(keys)}`);
+const identity = await generateIdentity();
+writeFileSync(`${party}.age`, `${identity}\n`, { mode: 0o600, flag: "wx", flush: true });
+const encryptionKey = await identityToRecipient(identity);
+console.log(`${JSON.stringify(party)}: ${JSON.stringify({ ...keys, encryptionKey })}`);

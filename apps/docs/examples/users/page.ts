@@ -1,19 +1,22 @@
 /** The page. It logs in with a new key, and then reads and writes through its company's gateway. */
-import { clusterIdOf, connectGateway, fromHex, NarsesError, parseClusterFile, toHex } from "narses/client";
-import { app } from "./app.ts";
-import { generateKey, loadKey, saveKey, sign, type BrowserKey } from "./browser-key.ts";
-import { consentText, type Settings } from "./messages.ts";
+import { clusterIdOf, connectGateway, NarsesError, parseClusterFile, toHex } from "narses/client";
+import { signConsent } from "narses/register";
+import { app, type Note } from "./app.ts";
+import { generateKey, loadKey, saveKey, signerOf, type BrowserKey } from "./browser-key.ts";
+import { openingText, writerOf, type Settings } from "./messages.ts";
+import { seal } from "./seal.ts";
 
 const find = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
 const [status, alert, list] = [find("[role=status]"), find("[role=alert]"), find("ul")];
 const [login, form, input] = [find("#login"), find("form"), find("input") as HTMLInputElement];
+const choices = find("fieldset");
 const report = (error: Error): void => alert.replaceChildren(error.message);
 
 async function call<Answer>(path: string, body?: object): Promise<Answer> {
   const post = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
   const response = await fetch(path, body && post);
   const answer = (await response.json()) as Answer & { message?: string };
-  if (!response.ok) throw new RangeError(`The login failed: ${answer.message}.`);
+  if (!response.ok) throw new RangeError(`${path === "/open" ? "Opening" : "The login"} failed: ${answer.message}.`);
   return answer;
 }
 
@@ -34,8 +37,8 @@ async function finishLogin({ party, sponsor, time }: Settings, clusterId: string
   // Somebody else's link must neither log this browser in, nor pass on the code that it carries.
   if (key?.attempt !== attempt) throw new RangeError("This browser did not begin that login.");
   const until = time + 5 * 60_000;
-  const signature = toHex(await sign(key, consentText({ clusterId, party, sponsor, purpose: attempt, until })));
-  await call("/enrol", { attempt, search, consent: { key: key.publicKey, until, signature } });
+  const consent = await signConsent(signerOf(key), { clusterId, party, sponsor, purpose: attempt, until });
+  await call("/enrol", { attempt, search, consent });
   await saveKey("current", key);
   await saveKey("pending", undefined);
 }
@@ -47,9 +50,57 @@ function showLogin(text: string): void {
   form.hidden = true;
 }
 
-async function showNotes(url: string, cluster: ReturnType<typeof parseClusterFile>, own: BrowserKey): Promise<void> {
-  const key = { publicKey: fromHex(own.publicKey), sign: (message: Uint8Array) => sign(own, message) };
-  const client = await connectGateway({ url, cluster, key, app });
+/** The login server holds the company's identity, so a user who leaves takes no key along. */
+async function openNote(row: string, own: BrowserKey): Promise<string> {
+  const { sponsor, time } = await call<Settings>("/settings");
+  const until = time + 60_000;
+  const signature = toHex(new Uint8Array(await signerOf(own).sign(openingText(sponsor, row, until))));
+  return (await call<{ text: string }>("/open", { row, reader: own.publicKey, until, signature })).text;
+}
+
+const opened = new Map<string, Promise<string>>();
+
+function showNote(note: Note, party: string, own: BrowserKey): void {
+  // `append` makes text nodes, so a note cannot become markup.
+  const item = list.appendChild(document.createElement("li"));
+  item.append(`${note.user} of ${note.party}`);
+  if ("text" in note) return item.append(`: ${note.text}`);
+  item.append(`, sealed to ${note.to.join(" and ")}`);
+  if (!note.to.includes(party)) return;
+  const place = `${writerOf(note.party, note.user)} ${note.row}`;
+  const text = opened.get(place) ?? openNote(note.row, own).catch((error: Error) => `(${error.message})`);
+  opened.set(place, text);
+  void text.then((shown) => item.append(`: ${shown}`));
+}
+
+function showChoices(parties: readonly string[]): void {
+  for (const value of parties) {
+    const box = Object.assign(document.createElement("input"), { type: "checkbox", value });
+    choices.appendChild(document.createElement("label")).append(box, ` ${value}`);
+  }
+  choices.hidden = parties.length === 0;
+}
+
+async function showNotes(
+  settings: Settings,
+  cluster: ReturnType<typeof parseClusterFile>,
+  own: BrowserKey,
+): Promise<void> {
+  const { party, gateway: url } = settings;
+  const client = await connectGateway({ url, cluster, key: signerOf(own), app });
+  let user = "";
+
+  async function write(text: string): Promise<unknown> {
+    const chosen = [...choices.querySelectorAll<HTMLInputElement>(":checked")].map(({ value }) => value);
+    if (chosen.length === 0) return client.submit({ type: "write", text });
+    const to = [party, ...chosen];
+    // The replicas confirm this answer. A gateway could put its own key into a live one.
+    const { result: recipients } = await client.query({ type: "encryptionKeys", parties: to });
+    const id = crypto.randomUUID();
+    const sealed = await seal(text, { writer: writerOf(party, user), id: `${party}/${id}` }, recipients);
+    return client.submit({ type: "writeSealed", id, to, sealed: new Uint8Array(sealed) });
+  }
+
   const fail = (error: Error): void => {
     if (!(error instanceof NarsesError)) report(error);
     else if (error.code === "ACCESS_DENIED") {
@@ -60,20 +111,20 @@ async function showNotes(url: string, cluster: ReturnType<typeof parseClusterFil
   client.live({ type: "me" }, ({ result, error, isStale }) => {
     if (error !== undefined) return fail(error);
     if (result?.role !== "user") return;
-    status.replaceChildren(`You are ${result.user} of ${result.party}.${isStale ? " The page is offline." : ""}`);
+    user = result.name;
+    status.replaceChildren(`You are ${user} of ${result.party}.${isStale ? " The page is offline." : ""}`);
     form.hidden = false;
   });
   client.live({ type: "notes" }, ({ result = [], error }) => {
     if (error !== undefined) return fail(error);
     list.replaceChildren();
-    // `append` makes text nodes, so a note cannot become markup.
-    for (const { user, party, text } of result)
-      list.appendChild(document.createElement("li")).append(`${user} of ${party}: ${text}`);
+    for (const note of result) showNote(note, party, own);
   });
+  client.query({ type: "parties" }).then(({ result }) => showChoices(result.filter((other) => other !== party)), fail);
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     alert.replaceChildren();
-    client.submit({ type: "write", text: input.value }).then(() => (input.value = ""), fail);
+    write(input.value).then(() => (input.value = ""), fail);
   });
 }
 
@@ -84,7 +135,7 @@ async function run(): Promise<void> {
   await finishLogin(settings, clusterIdOf(cluster)).catch(report);
   const key = await loadKey("current");
   if (key === undefined) showLogin("You are not logged in.");
-  else await showNotes(settings.gateway, cluster, key);
+  else await showNotes(settings, cluster, key);
 }
 
 run().catch(report);

@@ -1,5 +1,6 @@
 /** Starts a company's login server. Behind a proxy that adds TLS, `--origin` is the proxy's address. */
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { loadCluster, loadKeyFile, signingKeyFromSeed } from "narses";
 import { createLogin } from "./login.ts";
@@ -26,6 +27,7 @@ const { web } = await createLogin({
   gateway,
   cluster: await loadCluster(`${party}/cluster.json`),
   key: signingKeyFromSeed(loadKeyFile(values.key ?? `${party}-login.key`).seed),
+  identities: readFileSync(`${party}.age`, "utf8").match(/^AGE-\S+/gm) ?? [],
   provider: { issuer, clientId: values["client-id"], secret, sendsSecretInBody: values["secret-in-body"] },
 });
 const server = web.listen(Number(port), "127.0.0.1");

@@ -2,7 +2,7 @@
 import { Decrypter, Encrypter } from "age-encryption";
 
 export interface Place {
-  /** The party that has written the row, as the rules have recorded it. */
+  /** Who has written the row, as the rules have recorded it. */
   readonly writer: string;
   readonly id: string;
 }
@@ -13,10 +13,10 @@ export function seal(text: string, { writer, id }: Place, recipients: readonly s
   return encrypter.encrypt(JSON.stringify({ writer, id, text }));
 }
 
-/** Rejects if the identity is none of the recipients, or if the value was sealed for another place. */
-export async function open(sealed: Uint8Array, place: Place, identity: string): Promise<string> {
+/** Rejects if no identity is among the recipients, or if the value was sealed for another place. */
+export async function open(sealed: Uint8Array, place: Place, identities: readonly string[]): Promise<string> {
   const decrypter = new Decrypter();
-  decrypter.addIdentity(identity);
+  for (const identity of identities) decrypter.addIdentity(identity);
   const { writer, id, text } = JSON.parse(await decrypter.decrypt(sealed, "text")) as Record<string, unknown>;
   if (writer !== place.writer || id !== place.id || typeof text !== "string")
     throw new RangeError(`the value in row ${place.id} was not sealed for that row, so do not trust ${place.writer}`);
