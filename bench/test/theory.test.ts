@@ -21,7 +21,8 @@ describe("theory", () => {
       normalCase(n, shapeOf(1, 1, { payloadBytes: 0, resultBytes: 0 }));
     expect([4, 7, 10, 31, 100].map((n) => of(n).replicas.messages)).toEqual([24, 84, 180, 1_860, 19_800]);
     expect([4, 7, 10].map((n) => of(n).replicas.made)).toEqual([8, 14, 20]);
-    expect([1, 2, 3, 4, 5].map(pathHashes)).toEqual([0, 2, 5, 8, 13]);
+    const allPaths = (leaves: number) => Array.from({ length: leaves }, (_, leaf) => pathHashes(leaf, leaves));
+    expect([1, 2, 3, 4, 5].map((leaves) => allPaths(leaves).reduce((a, b) => a + b))).toEqual([0, 2, 5, 8, 13]);
   });
 
   test("tolerating f crashes costs 4f messages per batch with Raft and Multi-Paxos", () => {

@@ -10,7 +10,7 @@ import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 
 /** The maximum size of the bundle after compression. */
-export const BUNDLE_GZIP_BYTES_MAX = 87_000;
+export const BUNDLE_GZIP_BYTES_MAX = 92_000;
 
 const client = fileURLToPath(new URL("../../packages/client/", import.meta.url));
 

@@ -1,5 +1,5 @@
 /** The forgeries that a founder can make with its one key, which was a whole quorum in epoch 0. */
-import { bundleDigestOf, type Epochs, type Membership } from "@narses/client";
+import type { Epochs, Membership } from "@narses/client";
 import { digest, replicaId, seqNum, toHex, type BlockHeader, type Digest, type SigningKey } from "@narses/core";
 import { hasher, merkleRoot } from "@narses/crypto";
 import { blockHash, resultLeaf, resultLeaves } from "@narses/wire";
@@ -63,7 +63,7 @@ export class Forger {
   receipt(bytes: Uint8Array, signers: Membership): Uint8Array {
     const truth = this.epochs.in(bytes).codec.decodeReceipt(bytes);
     if (!truth.ok || "excerpt" in truth.value) throw new TypeError("the forger needs a true receipt of a bundle");
-    const { outcome, ...rest } = this.outcome(signers, bundleDigestOf(truth.value), truth.value);
+    const { outcome, ...rest } = this.outcome(signers, digest(toHex(hasher.sha256(truth.value.bundle))), truth.value);
     return signers.codec.encodeReceipt({ ...truth.value, ...rest, outcomes: [outcome] });
   }
 }

@@ -126,7 +126,8 @@ export class LyingReplica {
     const { codec } = forger.epochs.current;
     const decoded = codec.decodeToClient(frame);
     const message = decoded.ok ? decoded.value : undefined;
-    if (message?.type === "reply" && calls.includes("reply")) return this.#reply(message.reply, lie, forger);
+    const [reply] = message?.type === "answers" ? message.answers.replies : [];
+    if (reply !== undefined && calls.includes("reply")) return this.#reply(reply, lie, forger);
     const method = message?.type === "call-result" ? open.get(message.id) : undefined;
     if (message?.type !== "call-result" || method === undefined) return frame;
     this.told.add(method);
@@ -138,14 +139,15 @@ export class LyingReplica {
 
   #reply(truth: Reply, lie: Lie, forger: Forger): Uint8Array {
     this.told.add("reply");
-    const { client, bundleDigest, view } = truth;
+    const { bundleDigest, view } = truth;
     const signers = lie === "the keys of an ended epoch" ? forger.epochs.first : forger.epochs.current;
     const other = lie === "the answer to another question" ? this.#lastReply : undefined;
     this.#lastReply = truth;
     const { header, outcome, results, leafIndex, leafCount, path } =
       other ?? forger.outcome(signers, bundleDigest, truth);
-    const reply = { client, bundleDigest, view, header, outcome, results, leafIndex, leafCount, path };
-    return signers.codec.encodeToClient({ type: "reply", reply });
+    const replies = [{ bundleDigest, view, header, outcome, results, leafIndex, leafCount, path }];
+    const answers = { view, outcome, attestedLeaves: leafCount, replies };
+    return signers.codec.encodeToClient({ type: "answers", answers });
   }
 }
 

@@ -1,6 +1,7 @@
 /** Fills each cache and queue with the entries that cost it most, in the form in which they really arrive. */
 import { Writable } from "node:stream";
-import { piece, replicaId, requestId, seqNum, toHex, type Block, type Digest, type Reply } from "@narses/core";
+import { piece, replicaId, requestId, seqNum, toHex, type Block, type Digest, type Answers } from "@narses/core";
+import { merkleTree } from "@narses/crypto";
 import { encodePayload, encodeResult } from "@narses/wire";
 import { InstanceCache } from "../../apps/consul/src/service/instances.ts";
 import { newBench, nodeNamed, serviceNamed } from "../../apps/consul/test/state-machine/bench.ts";
@@ -9,7 +10,7 @@ import { FrameSplitter } from "../../apps/zookeeper/src/protocol/frames.ts";
 import { eventFrame } from "../../apps/zookeeper/src/protocol/responses.ts";
 import { Outbox } from "../../apps/zookeeper/src/service/outbox.ts";
 import { bytesOfWatch, WATCH, Watches } from "../../apps/zookeeper/src/service/watches.ts";
-import { createTally, findQuorum, type VerifiedOutcomes } from "../../packages/client/src/submit/tally.ts";
+import { HEARD_OUTCOMES_MAX, HeardOutcomes } from "../../packages/client/src/submit/heard-outcomes.ts";
 import { SharedValues } from "../../packages/execution/src/state/shared-values.ts";
 import { EventHub, GATEWAY_RECENT_EVENTS_LENGTH_MAX } from "../../packages/gateway/src/http/event-hub.ts";
 import { Deliveries } from "../../packages/mirror/src/follow/deliveries.ts";
@@ -18,14 +19,14 @@ import { bytesOfBlock, lazyBlock } from "../../packages/mirror/src/follow/lazy-b
 import { WriteQueue } from "../../packages/network/src/framing/write-queue.ts";
 import { PendingBundles } from "../../packages/runtime/src/intake/pending.ts";
 import { Queue } from "../../packages/runtime/src/intake/source.ts";
-import { EVENTS_REMEMBERED_BYTES_MAX, REPLY_FRAMES_BYTES_MAX } from "../../packages/runtime/src/limits.ts";
+import { EVENTS_REMEMBERED_BYTES_MAX, RECENT_RESULTS_BYTES_MAX } from "../../packages/runtime/src/limits.ts";
 import { createEvents } from "../../packages/runtime/src/replies/events.ts";
-import { FrameCache } from "../../packages/runtime/src/replies/replies.ts";
+import { RecentResults } from "../../packages/runtime/src/replies/recent-results.ts";
 import { Places } from "../../packages/storage/src/page-log/places.ts";
 import { childName } from "../../packages/storage/src/split/names.ts";
 import { SubpageCache } from "../../packages/storage/src/split/subpage-cache.ts";
 import { codec, EPOCH, fakeKey } from "../../packages/wire/test/support/cluster.ts";
-import { block, bundle, header, reply } from "../../packages/wire/test/support/samples.ts";
+import { answersWith, block, bundle, header, reply } from "../../packages/wire/test/support/samples.ts";
 import { HeldPages } from "../../packages/storage/src/page-log/held-pages.ts";
 
 /** A full holder, and the bytes that it counts. If it bounds the number of its entries, each has a fixed allowance. */
@@ -97,13 +98,15 @@ export const HOLDERS: Readonly<Record<string, () => Filled | Promise<Filled>>> =
     });
     return [events, EVENTS_REMEMBERED_BYTES_MAX];
   },
-  "a replica's recent replies"() {
-    const frames = new FrameCache();
-    const encode = () => codec.encodeToClient({ type: "reply", reply: { ...reply, path: [], leafCount: 1 } });
-    times(REPLY_FRAMES_BYTES_MAX / encode().length - 4, (index) =>
-      frames.add(hexOf(index), { seq: header.seq, frame: encode() }, reply.view),
-    );
-    return [frames, REPLY_FRAMES_BYTES_MAX];
+  "a replica's recent results"() {
+    const recent = new RecentResults();
+    times(2_000, (index) => {
+      const digests = Array.from({ length: 20 }, (_, leaf) => hexOf(leaf));
+      const results = digests.map(() => [piece(10), piece(10)]);
+      const tree = merkleTree(digests.map(() => piece(64)));
+      recent.add({ header: { ...header, seq: seqNum(index + 1) }, hash: hexOf(index), tree, digests, results });
+    });
+    return [recent, RECENT_RESULTS_BYTES_MAX];
   },
   "pending bundles"() {
     const pending = new PendingBundles({ pendingBundlesMax: 4_096 }, () => 0.5);
@@ -142,18 +145,15 @@ export const HOLDERS: Readonly<Record<string, () => Filled | Promise<Filled>>> =
     times(30_000, (index) => places.set(hexOf(index, 37), { file: 1, offset: index, length: 1 }));
     return [places, 30_000 * 200];
   },
-  "a client's verified outcomes"() {
-    const verified: VerifiedOutcomes = new Map();
-    const membership = { codec, quorums: { weak: 1 }, replyQuorum: 1, keyOf: () => ({ verify: () => true }) };
-    const frame = codec.encodeToClient({ type: "reply", reply: { ...reply, results: [new Uint8Array(16_000)] } });
-    times(4_096, (index) => {
-      const { value } = codec.decodeToClient(frame.slice()) as { readonly value: { readonly reply: Reply } };
-      const tally = createTally();
-      const outcome = { ...value.reply.outcome, body: { ...reply.outcome.body, block: hexOf(index) } };
-      tally.votes.set(replicaId(0), { reply: { ...value.reply, outcome }, replyKey: "" } as never);
-      findQuorum(tally, "", membership as never, verified, nothing);
+  "a client's heard outcomes"() {
+    const outcomes = new HeardOutcomes();
+    const frame = answersWith({ ...reply, results: [new Uint8Array(16_000)] });
+    times(8_192, (index) => {
+      const { answers } = (codec.decodeToClient(frame.slice()) as { value: { answers: Answers } }).value;
+      const outcome = { ...answers.outcome, body: { ...answers.outcome.body, block: hexOf(index) } };
+      outcomes.add(replicaId(index % 16), { ...answers, outcome }, 0);
     });
-    return [verified, 1_024 * verified.size];
+    return [outcomes, 1_024 * 16 * HEARD_OUTCOMES_MAX];
   },
   "a mirror's held states"() {
     const states = new HeldStates({ get: () => piece(60), put: nothing } as never);

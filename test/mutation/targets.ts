@@ -52,6 +52,11 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
+    name: "answers",
+    refusals: inside("packages/client/src/submit/", "tally reply heard-outcomes presumed-primary"),
+    tests: inside("packages/client/test/", "attested-answers byzantine-replies parts reply-quorum tally"),
+  },
+  {
     name: "crypto",
     refusals: inside("packages/crypto/src/", "merkle state-proof state-pages"),
     tests: [...inside("packages/crypto/test/", "merkle state-proof"), "packages/storage/test/proof"],

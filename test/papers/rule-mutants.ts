@@ -21,7 +21,7 @@ export const RULE_MUTANTS: Readonly<Record<string, ChosenMutant>> = {
   M14: ["certificate", "senders.size < needed", "senders.size < needed - 1"],
   M15: ["vote", "slot.commits.size < strong(r)", "slot.commits.size < strong(r) || slot.prepared === undefined"],
   M16: ["execute", "seqNum(r.handed + 1)", "[...r.slots.values()].find((s) => s.committed && s.seq > r.handed)?.seq"],
-  M17: ["tally", "count < membership.replyQuorum", "false"],
+  M17: ["tally", "missing > 0 && confirmations(tally, vote, supporters) < missing", "false"],
   M18: ["checkpoint", "own !== stableKnown.root", "false"],
   M19: ["view-change", "view >= body.view", "false"],
   M20: ["new-view", "body.sender !== primaryOf(body.view, n(r))", "from !== primaryOf(body.view, n(r))"],

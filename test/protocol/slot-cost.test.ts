@@ -8,7 +8,7 @@ import { InProcess } from "../../packages/runtime/test/support/cluster-in-proces
 import { until } from "../support/wait.ts";
 
 const SLOTS = 50;
-const BOUNDS = { turns: 18, syncs: 8, signatures: 12, verifications: 20, hashes: 53, buffers: 69 };
+const BOUNDS = { turns: 18, syncs: 8, signatures: 12, verifications: 20, hashes: 53, buffers: 70 };
 /** V8 keeps a shorter array inside its heap, where it costs little. */
 const IN_HEAP_BYTES_MAX = 64;
 

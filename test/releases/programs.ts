@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
-import type { AppClient, Logger, startReplica } from "narses";
+import type { AppClient, connectGateway, Logger, startReplica } from "narses";
 import { COMMITS, type OldRelease } from "./history.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
@@ -91,6 +91,11 @@ export { encodePayload, requestId, seqNum, sessionNumber } from "./packages/nars
 export const followLedger = (options) => follow({ ...options, app: createLedger(hasher) });`;
 
 export const ledgerClientsOf = (tree: string) => bundle(LEDGER_CLIENTS, tree, join(tree, "clients.mjs"));
+
+const PAGE = 'export { connectGateway } from "./packages/client/src/index.ts";';
+
+export const pageClientOf = async (tree: string): Promise<typeof connectGateway> =>
+  (await bundle(PAGE, tree, join(tree, "page.mjs"))).connectGateway;
 
 const LATER = `
 export { connect, createCluster, startReplica } from "./packages/narses/src/index.ts";

@@ -2,8 +2,8 @@
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { get } from "node:http";
-import { connect } from "node:net";
 import { fileURLToPath } from "node:url";
+import { LIVE_QUESTIONS_MAX } from "@narses/client";
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -201,7 +201,7 @@ test("a reader that confirms nothing gets no queue, and then only the newest ans
 
 test.each([
   { path: "/query/live", limit: GATEWAY_LIVE_STREAMS_MAX, questions: 1 },
-  { path: "/query/live", limit: 100, questions: 100 },
+  { path: "/query/live", limit: LIVE_QUESTIONS_MAX / 100, questions: 100 },
   { path: "/events", limit: GATEWAY_LISTENERS_MAX, questions: 0 },
 ])("one token that fills $path with $questions questions a stream keeps no page out", async ({ path, ...size }) => {
   const body = { questions: Array.from({ length: size.questions }, () => ({})) };
@@ -234,20 +234,21 @@ test("a read whose connection closes is withdrawn from the mirror", async () => 
   await Promise.all([read.catch(() => undefined), until(() => signals[0]?.aborted)]);
 });
 
+const CROWD = `import { once } from "node:events"; import { connect } from "node:net";
+let closed = 0;
+for (let i = 0; i < ${GATEWAY_CONNECTIONS_MAX + 20}; i++) {
+  const socket = connect(Number(process.argv[1]), "127.0.0.1").on("error", () => undefined).resume();
+  await once(socket.once("close", () => ++closed === 10 && console.log("displaced")), "connect");
+}`;
+
 test("connections that only sit there keep no request out, and displace no stream", async () => {
   const { watch } = await pageAt(gateway.url);
   const total = watch({ key: "crowd" });
   await total.shows({ result: 0 });
-  let closed = 0;
-  for (let i = 0; i < GATEWAY_CONNECTIONS_MAX + 10; i++) {
-    const socket = connect(Number(new URL(gateway.url).port), "127.0.0.1").on("error", () => undefined);
-    onTestFinished(() => void socket.destroy());
-    await once(
-      socket.resume().once("close", () => closed++),
-      "connect",
-    );
-  }
-  await until(() => closed > 10);
+  // Both ends of all connections would exceed the open files of one process.
+  const crowd = new Child(process.execPath, ["--input-type=module", "--eval", CROWD, new URL(gateway.url).port]);
+  onTestFinished(() => crowd.kill("SIGTERM"));
+  await crowd.printed(/displaced/);
   await add("crowd");
   await total.shows({ result: 1 });
   expect(total.seen.filter(({ isStale }) => isStale)).toEqual([]);

@@ -127,6 +127,15 @@ export interface AppClient<
    */
   forward(bundle: Uint8Array, options?: SubmitOptions): Promise<readonly PromiseSettledResult<Submitted>[]>;
   /**
+   * Works like `forward`, but returns one receipt with all operations of the bundle and all their results, including
+   * refusals. Give it only to the bundle's signer.
+   *
+   * @throws the errors of `forward`, and those of `submit` that have no receipt.
+   * @example
+   * const answer = encodeReceipt(await client.forwardForReceipt(signedBundle), client.epochs.file);
+   */
+  forwardForReceipt(bundle: Uint8Array, options?: SubmitOptions): Promise<Receipt>;
+  /**
    * Subscribes to the application's events, in log order. Each event is confirmed by f + 1 replicas.
    *
    * The call resolves once the starting slot is known, so the subscription includes the events of every operation

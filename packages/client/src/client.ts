@@ -177,6 +177,7 @@ export class ConnectedClient implements AppClient {
           asking.start();
           return asking.done;
         },
+        call: (replica, method) => this.#calls.ask(replica, method, {}, {}),
         onForged: (from, reason) => this.#reject(from, reason),
       });
       this.#options.logger.info({ client: this.id, connected: this.#links.connected.length, session }, "connected");
@@ -209,7 +210,13 @@ export class ConnectedClient implements AppClient {
   }
 
   async forward(bundle: Uint8Array, options: SubmitOptions = {}): Promise<readonly PromiseSettledResult<Submitted>[]> {
-    return this.#openSession().forward(bundle, options);
+    return (await this.#openSession().forward(bundle, options)).outcomes;
+  }
+
+  async forwardForReceipt(bundle: Uint8Array, options: SubmitOptions = {}): Promise<Receipt> {
+    const { receipt, outcomes } = await this.#openSession().forward(bundle, options);
+    if (receipt !== undefined) return receipt;
+    throw (outcomes[0] as PromiseRejectedResult).reason;
   }
 
   async call(replica: number, method: string, params: unknown = {}, options: CallOptions = {}): Promise<unknown> {
@@ -376,18 +383,17 @@ export class ConnectedClient implements AppClient {
   #onFrame(from: ReplicaId, frame: Uint8Array): void {
     if (this.#closed !== undefined || !this.#links.isMember(from)) return;
     this.#links.heard(from);
-    if (this.#session?.isLate(from, frame) === true) return;
     const decoded = this.#membership.codec.decodeToClient(frame);
     if (!decoded.ok) {
-      // A reply of a later epoch looks malformed. It is the only sign of that epoch if the replica refused `session`.
+      // An answer of a later epoch looks malformed. It is the only sign of that epoch if the replica refused `session`.
       this.#follower.suspects(from);
       this.#reject(from, decoded.rejection);
       return;
     }
     const message = decoded.value;
     switch (message.type) {
-      case "reply":
-        this.#deliverToSession(from, (session) => session.onReply(from, message.reply));
+      case "answers":
+        this.#deliverToSession(from, (session) => session.onAnswers(from, message.answers));
         return;
       case "executed":
         this.#deliverToSession(from, (session) =>

@@ -101,7 +101,7 @@ export { EPOCHS_CALL, linksOf, pollEpochs, type EpochPoll } from "./epochs/poll-
 export { isSignedBy, type Membership } from "./cluster/membership.ts";
 export { verifySnapshotHead, type VerifiedSnapshotHead } from "./verify/snapshot.ts";
 export { verifyEvidence, type VerifiedEvidence } from "./verify/evidence.ts";
-export type { FailedCheck } from "./verify/invalid.ts";
+export { checkClientSignature, type FailedCheck } from "./verify/invalid.ts";
 export { signChange } from "./epochs/sign-change.ts";
 export { withSignature, type AnySigningKey, type AsyncSigningKey } from "./support/signing.ts";
 export { syncDatabase, type DatabaseSync, type SyncOptions } from "./blocks/sync-database.ts";
@@ -175,4 +175,5 @@ export { SOCKET_PATH, SOCKET_STREAMS_MAX } from "./gateway/socket.ts";
 export { LiveAnswers, outcomeOf } from "./live/live-answers.ts";
 export { isKeyProof } from "./gateway/key-proof.ts";
 export { bareProofIn, documentsIn } from "./verify/proof-forms.ts";
-export { bundleDigestOf } from "./verify/excerpts.ts";
+export { decodeBundleMessage, encodeBundleMessage, type BundleMessage } from "./gateway/bundle-message.ts";
+export { OUTCOMES_CALL } from "./submit/subscriptions.ts";

@@ -62,7 +62,6 @@ const FORGERIES: Readonly<Record<string, readonly [Forgery, string | undefined]>
     (reply) => ({ ...reply, outcome: { ...reply.outcome, bytes: flipped(reply.outcome.bytes) } }),
     "SIGNATURE_INVALID",
   ],
-  "another client": [(reply) => ({ ...reply, client: "ab".repeat(32) as Reply["client"] }), "SENDER_MISMATCH"],
   "another bundle": [(reply) => ({ ...reply, bundleDigest: digest("ab".repeat(32)) }), "UNSOLICITED"],
 };
 

@@ -49,6 +49,13 @@ test("a call that waits behind one in doubt opens a new session", async () => {
   onTestFinished(() => void server.close().closeAllConnections());
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const client = await connectGateway({ url, cluster, key: signingKeyFromSeed(generateSeed()) });
-  await Promise.allSettled([client.submit(1), client.submit(2)]);
-  expect(paths).toEqual(["/cluster", "/status", "/forward", "/status", "/forward"]);
+  // Each is too large to share a bundle.
+  await Promise.allSettled([1, 2].map(() => client.submit(new Uint8Array(40_000))));
+  expect(paths.filter((path) => path !== "/streams")).toEqual([
+    "/cluster",
+    "/status",
+    "/forward",
+    "/status",
+    "/forward",
+  ]);
 });

@@ -1,14 +1,5 @@
 import { getEventListeners } from "node:events";
-import {
-  InvariantViolation,
-  digest,
-  quorums,
-  replicaId,
-  seqNum,
-  view,
-  type BlockHeader,
-  type Operation,
-} from "@narses/core";
+import { InvariantViolation, digest, replicaId, seqNum, view, type BlockHeader, type Operation } from "@narses/core";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { LatencyEstimate, retransmitDelayMs, seededRandom } from "../src/submit/backoff.ts";
@@ -18,7 +9,11 @@ import { BUNDLE_OVERHEAD_BYTES, operationBytes, splitIntoUnits } from "../src/su
 import { Outbox } from "../src/submit/outbox.ts";
 import { Unit, type Submission } from "../src/submit/unit.ts";
 import { SessionIds } from "../src/sessions/session-ids.ts";
-import { presumedPrimary, presumedView, createViewHint, reportView } from "../src/submit/view-hint.ts";
+import { PresumedPrimary } from "../src/submit/presumed-primary.ts";
+import { createMembership } from "../src/cluster/membership.ts";
+import { DEFAULT_TIMEOUTS } from "../src/options.ts";
+import { clusterConfig } from "./support/fake-cluster.ts";
+import { systemTimers } from "../src/support/timers.ts";
 import { FakeTimers } from "./support/fake-timers.ts";
 
 const operation = (bytes: number): Operation => ({ kind: "apply", payload: new Uint8Array(bytes) });
@@ -54,22 +49,23 @@ describe("retransmission delays", () => {
 });
 
 describe("the view hint", () => {
-  const four = quorums(4);
+  const hintOf = (n: number) =>
+    new PresumedPrimary(createMembership(clusterConfig({ n })), { timers: systemTimers, timeouts: DEFAULT_TIMEOUTS });
 
   it("is the (f + 1)-th highest report, so one Byzantine replica cannot move it", () => {
-    const hint = createViewHint(4);
-    reportView(hint, replicaId(3), view(Number.MAX_SAFE_INTEGER));
-    expect(presumedView(hint, four)).toBe(0);
-    reportView(hint, replicaId(1), view(5));
-    expect(presumedView(hint, four)).toBe(5);
-    expect(presumedPrimary(hint, four)).toBe(1);
+    const hint = hintOf(4);
+    hint.report(replicaId(3), view(Number.MAX_SAFE_INTEGER));
+    expect(hint.view).toBe(0);
+    hint.report(replicaId(1), view(5));
+    expect(hint.view).toBe(5);
+    expect(hint.replica).toBe(1);
   });
 
   it("does not go back", () => {
-    const hint = createViewHint(1);
-    reportView(hint, replicaId(0), view(4));
-    reportView(hint, replicaId(0), view(2));
-    expect(presumedView(hint, quorums(1))).toBe(4);
+    const hint = hintOf(1);
+    hint.report(replicaId(0), view(4));
+    hint.report(replicaId(0), view(2));
+    expect(hint.view).toBe(4);
   });
 });
 
@@ -194,6 +190,7 @@ describe("the outbox", () => {
       onGivenUp: () => undefined,
     });
   const limits = (operationsMax: number, bytesMax = 1_000): Parameters<Outbox["take"]>[0] => ({
+    sharedBytesMax: bytesMax,
     operationsMax,
     bytesMax,
     bytesOf: (one) => one.payload.length,

@@ -2,7 +2,7 @@
 import type { KeyRange } from "@narses/core";
 import { expect, test } from "vitest";
 import { Forger } from "../../execution/test/support/forger.ts";
-import { acceptRange, acceptReceipt, acceptSnapshotHead, acceptState } from "../src/verify/verifier.ts";
+import { acceptAnswer, acceptRange, acceptReceipt, acceptSnapshotHead, acceptState } from "../src/verify/verifier.ts";
 import { failing } from "./support/refusal.ts";
 import { QUORUM, twoEpochs } from "./support/two-epochs.ts";
 
@@ -18,9 +18,11 @@ test("a receipt must be from the block that the caller named", () => {
 });
 
 test("a receipt must be for the bundle that the caller signed", () => {
-  const { bundle } = live.receipt();
-  expect(acceptReceipt(epochs, receipt, { bundle }).facts.seq).toBe(32);
-  expect(() => acceptReceipt(epochs, receipt, { bundle: bundle.toReversed() })).toThrow(failing("result-path"));
+  const decoded = epochs.current.codec.decodeBundle(live.receipt().bundle);
+  const bundle = decoded.ok ? decoded.value : expect.unreachable();
+  expect(acceptAnswer(epochs, receipt, bundle).receipt.header.seq).toBe(32);
+  const other = { ...bundle, bytes: bundle.bytes.toReversed() };
+  expect(() => acceptAnswer(epochs, receipt, other)).toThrow(failing("result-path"));
 });
 
 test("a receipt from an ended epoch is refused", () => {

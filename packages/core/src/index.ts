@@ -116,6 +116,7 @@ export {
   type PrePrepare,
   type Recalled,
   type ReplicaToClientMessage,
+  type Answers,
   type Reply,
   type Report,
   type Signed,

@@ -391,7 +391,7 @@ describe("timers", () => {
   test("that fill a slot leave a block that can be read again", () => {
     const { run, slot } = rigOf(doing({ ...acts, ring: () => null }));
     run(1_000, "many");
-    const { block } = slot(1_001);
+    const block = { ...slot(1_001).block, certificate: undefined };
     expect(tools.codec.decodeBlock(tools.codec.encodeBlock(block)).results).toEqual(block.results);
   });
 
@@ -399,8 +399,8 @@ describe("timers", () => {
     const { run, slot, state } = rigOf(doing({ ...acts, ring: () => null }));
     run(1_000, "many");
     expect([slot(1_001), slot(1_001), slot(1_001)].map((each) => timersOf(each).length)).toEqual([
-      TIMERS_PER_SLOT_MAX,
-      5,
+      TIMERS_PER_SLOT_MAX - 1,
+      6,
       0,
     ]);
     expect(nextTimer(state)).toBeUndefined();

@@ -11,9 +11,10 @@ import {
   type SeqNum,
   type StateMachine,
   type View,
+  type Bundle,
 } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
-import { blockHash, itemised, resultLeaf } from "@narses/wire";
+import { blockHash, itemised, resultLeaf, TAG } from "@narses/wire";
 import { describe, expect, test } from "vitest";
 import type { Input } from "../../runtime/src/base/port.ts";
 import { ClientConnections } from "../../runtime/src/replies/client-connections.ts";
@@ -55,6 +56,12 @@ function gate(): { readonly promise: Promise<void>; open(): void; fail(error: Er
 const drain = async (): Promise<void> => {
   for (let i = 0; i < 50; i++) await Promise.resolve();
 };
+
+const answeringAll = (connections: ClientConnections) => ({
+  receiversOf: connections.of.bind(connections),
+  gateways: () => [],
+  isAsked: () => true,
+});
 
 interface Rig {
   readonly executor: Executor;
@@ -102,7 +109,7 @@ function setUp(state = new FakeState(), blocks = new FakeBlocks()): Rig {
     codec,
     hasher,
     blocks,
-    connections,
+    ...answeringAll(connections),
     view: (): View => view(7),
     nowMs: () => 0,
     stopped: () => false,
@@ -373,7 +380,7 @@ describe("replies", () => {
         codec,
         hasher,
         blocks,
-        connections,
+        ...answeringAll(connections),
         view: () => view(7),
         nowMs: () => 0,
         stopped: () => false,
@@ -389,6 +396,11 @@ describe("replies", () => {
     if (!decoded.ok) throw new TypeError(decoded.rejection.detail);
     return decoded.value;
   };
+
+  function answersIn(frame: Uint8Array) {
+    const message = decode(frame);
+    return message.type === "answers" ? message.answers : expect.unreachable();
+  }
 
   test("a block is signed once for all waiting clients, or not at all if none waits, and every Merkle path verifies", () => {
     const rig = setUp();
@@ -413,11 +425,10 @@ describe("replies", () => {
     expect(rig.counters).toMatchObject({ signaturesMade: 1, repliesSent: 6 });
     connections.forEach(({ frames }, i) => {
       const message = frames[0] === undefined ? undefined : decode(frames[0]);
-      if (message?.type !== "reply") return expect(i).toBe(6);
-      const { reply } = message;
+      const reply = message?.type === "answers" ? message.answers.replies[0] : undefined;
+      if (reply === undefined) return expect(i).toBe(6);
       const own = bundles[i] as (typeof bundles)[number];
       expect(reply).toMatchObject({
-        client: own.client,
         bundleDigest: own.digest,
         view: 7,
         leafIndex: i,
@@ -429,7 +440,7 @@ describe("replies", () => {
     });
   });
 
-  test("a stored reply equals the live one byte for byte, except for the view hint", async () => {
+  test("a stored reply equals the live one, but attests nothing", async () => {
     const rig = setUp();
     const bundles = Array.from({ length: 5 }, (_, i) => tools.bundle([apply(i)], { key: clientKey(`c${i}`) }));
     const own = bundles[3] as (typeof bundles)[number];
@@ -451,7 +462,7 @@ describe("replies", () => {
     const late = new FakeConnection();
     replies.resend(late, own, record);
     await drain();
-    expect(late.frames).toEqual(live.frames);
+    expect(late.frames.map(answersIn)).toEqual([{ ...live.frames.map(answersIn)[0], attestedLeaves: undefined }]);
     stopped = true;
     replies.resend(late, own, record);
     await drain();
@@ -459,7 +470,7 @@ describe("replies", () => {
     expect(counters.repliesResent).toBe(1);
   });
 
-  test("a recent reply is resent without reading the block store, until the view changes", async () => {
+  test("a recent reply is resent without reading the block store, with the view of that moment", async () => {
     const rig = setUp();
     const own = tools.bundle([apply(1)], { key: clientKey("again") });
     const live = new FakeConnection();
@@ -481,13 +492,13 @@ describe("replies", () => {
     replies.executed(slot);
     const record = replyTo(rig, own);
     replies.resend(live, own, record);
-    expect(live.frames[1]).toEqual(live.frames[0]);
-    expect(reads).toBe(0);
     now = view(4);
     replies.resend(live, own, record);
     await drain();
-    expect(reads).toBe(1);
-    expect(decode(live.frames[2] ?? new Uint8Array(0))).toMatchObject({ type: "reply", reply: { view: 4 } });
+    expect(reads).toBe(0);
+    expect(live.frames.map(answersIn)).toMatchObject(
+      [3, 3, 4].map((hint) => ({ view: hint, replies: [{ leafIndex: 0 }] })),
+    );
   });
 
   test("a recent refusal is not resent if the bundle was executed later while its client was away", async () => {
@@ -508,7 +519,46 @@ describe("replies", () => {
     const back = new FakeConnection();
     replies.resend(back, second, replyTo(rig, second));
     await drain();
-    expect(decode(back.frames[0] ?? new Uint8Array(0))).toMatchObject({ type: "reply", reply: { header: { seq: 3 } } });
+    expect(back.frames.map(answersIn)).toMatchObject([{ replies: [{ header: { seq: 3 } }] }]);
+  });
+
+  /** Executes the blocks on a backup that was sent no bundle, and returns what a client and a gateway get from it. */
+  function sentByBackup(blocks: readonly (readonly Bundle[])[], client: FakeConnection = new FakeConnection()) {
+    const rig = setUp();
+    const gateway = new FakeConnection();
+    for (const bundle of blocks.flat()) rig.connections.attach(client, bundle.client, "named");
+    const { replies } = repliesOf(rig, { isAsked: () => false, gateways: () => [gateway] });
+    for (const [i, batch] of blocks.map((bundles) => tools.batch(bundles)).entries())
+      replies.executed(rig.executor.execute(seqNum(i + 1), batch, tools.committed(i + 1, batch.digest)));
+    return [client, gateway].map(({ frames }) =>
+      frames.map(answersIn).map(({ attestedLeaves, replies: own }) => [attestedLeaves, own.length]),
+    );
+  }
+  const [one, two, three] = ["one", "two", "three"].map((name) =>
+    tools.bundle([apply(1)], { key: clientKey(name) }),
+  ) as [Bundle, Bundle, Bundle];
+
+  test("a backup sends each connection one frame for a block, and no results", () => {
+    expect(sentByBackup([[one, two, three]])).toEqual([[[3, 0]], [[3, 0]]]);
+  });
+
+  test("a backup attests no block that repeats results, and sends that block's other results itself", () => {
+    const unattested = (replies: number) => [
+      [1, 0],
+      [undefined, replies],
+    ];
+    expect(sentByBackup([[one], [one, two]])).toEqual([unattested(1), unattested(0)]);
+  });
+
+  test("a backup sends a refusal itself", () => {
+    const early = tools.bundle([apply(2)], { key: clientKey("fifo"), ridFirst: 2, fifo: true });
+    expect(sentByBackup([[one, early]])[0]).toEqual([[2, 1]]);
+  });
+
+  test("a client of release 0.7 gets a frame of its own for each bundle", () => {
+    const old = Object.assign(new FakeConnection(), { release: "0.7" });
+    sentByBackup([[one, two]], old);
+    expect(old.frames.map((frame) => frame[1])).toEqual([TAG.REPLY, TAG.REPLY]);
   });
 });
 

@@ -186,7 +186,8 @@ test("expensive timers run one per slot, and one that fails is reported and stop
     ]),
   );
   expect(execute().failedTimers).toMatchObject([{ id: "a", seq: 2, code: "WORK_EXCEEDED" }]);
-  expect([codes(), codes(), codes()]).toEqual([[["ok"]], [["ok"]], []]);
+  // Each list has the result of one timer, and the salt.
+  expect([codes(), codes(), codes()]).toEqual([[["ok", "ok"]], [["ok", "ok"]], []]);
 });
 
 test("a price that is cut off passes the same limits as the whole price", async () => {

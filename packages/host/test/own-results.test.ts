@@ -124,11 +124,11 @@ test("a user who sends the bundle of another gets no reply, before or after it h
   };
   const user = await raw(bob);
   expect(await answerTo(user)).toBe("READ_DENIED");
-  expect(await answerTo(await raw(server))).toBe("reply");
+  expect(await answerTo(await raw(server))).toBe("answers");
   await executed(1);
   expect(await answerTo(user)).toBe("READ_DENIED");
   expect(user.hasSeen(SECRET)).toBe(false);
-  expect(await answerTo(await raw(alice))).toBe("reply");
+  expect(await answerTo(await raw(alice))).toBe("answers");
 });
 
 test("a user gets its own results, answers and receipts, also when it asks again", async () => {

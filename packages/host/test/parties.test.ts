@@ -48,7 +48,7 @@ async function open(parameters = {}) {
       ackLow: 0,
       operations: [apply({ keys: [], value: rid })],
     });
-  /** Sends a bundle as a gateway does, and returns "reply" or the code of the refusal. */
+  /** Sends a bundle as a gateway does, and returns "answers" or the code of the refusal. */
   const forward = async (gateway: RawClient, key: SigningKey, rid = 1) => {
     const seen = gateway.messages.length;
     gateway.send(0, bundleOf(key, rid).bytes);
@@ -93,7 +93,7 @@ test("a member cannot forward the bundle of a key without a party, so that makes
   expect(await forward(gateway, bob)).toBe("ACCESS_DENIED");
   expect(replica.status().engine.executedSeq).toBe(0);
   await enrol(bob, "other");
-  expect(await forward(gateway, bob)).toBe("reply");
+  expect(await forward(gateway, bob)).toBe("answers");
   await enrol(bob, null);
   expect(await forward(gateway, bob, 2)).toBe("ACCESS_DENIED");
 });

@@ -2,6 +2,7 @@ import { expect, test, vi } from "vitest";
 import { OUT_OF_TIME } from "../src/live/answerer.ts";
 import { Feed } from "../src/live/feed.ts";
 import { EVERY_BLOCK, ReadSet } from "../src/live/read-set.ts";
+import { Runs } from "../src/live/runs.ts";
 import { Watches } from "../src/live/watches.ts";
 
 test.each([
@@ -26,8 +27,10 @@ test("a question that runs out of time is tried again after ever longer pauses",
     return OUT_OF_TIME;
   };
   const watches = new Watches();
+  const answerer = { admit() {}, answer, limitMs: 1_000 };
   const parts = {
-    answerer: { admit() {}, answer, limitMs: 1_000 },
+    answerer,
+    runs: new Runs(answerer as never, watches, { current: { cluster: { epoch: 0 } } } as never),
     watches,
     timers: { now: () => minute * 60_000 },
     wake() {},

@@ -84,8 +84,12 @@ export const FETCH_INTERVALS_MAX = 10;
  * bundle, or only its name. A further one replaces the one with the oldest evidence of its kind, but a name replaces none.
  */
 export const CONNECTIONS_PER_CLIENT_MAX = 8;
-/** Clients served over one connection, as with a gateway. At the bound, the oldest client is forgotten. */
+/** Clients served over one connection. At the bound, the client that was heard longest ago is forgotten. */
 export const CLIENTS_PER_CONNECTION_MAX = 1_024;
+/** The same bound for a gateway's connection. */
+export const CLIENTS_PER_GATEWAY_MAX = 8_192;
+/** Connections that get the outcome of every block. A further gateway sends this replica each of its bundles instead. */
+export const OUTCOME_SUBSCRIBERS_MAX = 64;
 /** Invalid frames that one client connection may send. After that, the replica ignores the connection's frames. */
 export const CLIENT_OFFENCES_MAX = 4;
 
@@ -358,11 +362,10 @@ export const SNAPSHOT_MS_MAX = 7_200_000;
 
 /** Signed outcomes in the cache, so that a resent reply needs no new signature. The oldest is evicted. */
 export const OUTCOMES_CACHED_MAX = 1_024;
-/**
- * Bytes of encoded replies cached for clients that ask again. The oldest are evicted first, and are rebuilt from the
- * block store when needed.
- */
-export const REPLY_FRAMES_BYTES_MAX: number = 4 << 20;
+/** Bytes of recent results that are kept for clients that ask again. Older ones are read from the block store. */
+export const RECENT_RESULTS_BYTES_MAX: number = 4 << 20;
+/** A frame of answers takes no further reply beyond this size. The other replies of the block follow in more frames. */
+export const ANSWERS_FRAME_BYTES_MAX: number = 256 << 10;
 /** A larger reply is not repeated on a connection while it may still be on its way, nor a larger block read at will. */
 export const RESEND_FREE_BYTES_MAX: number = 256 << 10;
 /** The large replies that are remembered for each connection. The oldest is forgotten, and can then be repeated. */

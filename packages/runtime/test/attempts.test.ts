@@ -130,7 +130,8 @@ test("a large reply is not repeated while it may be on its way, and its block is
   let connected = 0;
   const onFrame = (_from: number, frame: Uint8Array) => {
     const decoded = c.tools.codec.decodeToClient(frame);
-    if (decoded.ok && decoded.value.type === "reply") replies.push(decoded.value.reply.bundleDigest);
+    if (decoded.ok && decoded.value.type === "answers")
+      replies.push(...decoded.value.answers.replies.map(({ bundleDigest }) => bundleDigest));
   };
   await transport.start({ onReplica: () => void connected++, onFrame });
   stops.push(() => transport.stop());

@@ -72,6 +72,7 @@ function setUp(options: SetUp = {}): {
   const parts = { ...tools, self: replicaId(0), hasher, verifyingKey };
   const control = createControl({
     handOver: () => null,
+    view: () => 0,
     access: new Access(parts, { readers, connections, counters: newCounters() }),
     codec: tools.codec,
     state,
@@ -155,7 +156,7 @@ describe("control calls", () => {
       "nothing",
       {},
       "METHOD_UNKNOWN",
-      "status, why, session, head, block, read, archived, prove, prove-range, events, epochs, app-query",
+      "status, why, session, outcomes, head, block, read, archived, prove, prove-range, events, epochs, app-query",
     ],
     ["block", { seq: 2 }, "NOT_FOUND", "block 2"],
     ["block", { seq: -1 }, "REQUEST_INVALID", "seq"],

@@ -89,8 +89,9 @@ test("after a state transfer, a replica executes neither a repeated request nor 
   for (const id of [0, 1, 2, 3]) joined.send(id, old);
   for (const id of [0, 1, 2, 3]) joined.send(id, kept);
   const answers = (): number =>
-    joined.received.filter(({ message }) => message.type === "reply" && message.reply.bundleDigest === kept.digest)
-      .length;
+    joined.received.filter(
+      ({ message }) => message.type === "answers" && message.answers.replies[0]?.bundleDigest === kept.digest,
+    ).length;
   const refusals = (): readonly string[] =>
     joined.received.flatMap(({ message }) =>
       message.type === "refused" && message.bundleDigest === old.digest ? [message.code] : [],

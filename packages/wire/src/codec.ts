@@ -6,6 +6,7 @@ import {
   type Batch,
   type Block,
   type Bundle,
+  type ClientId,
   type ClientMessage,
   type Epoch,
   type Evidence,
@@ -15,6 +16,7 @@ import {
   type Raft,
   type Receipt,
   type ReplicaToClientMessage,
+  type Reply,
   type Signed,
   type SignedBody,
   type SnapshotHead,
@@ -28,6 +30,7 @@ import { decodeEpochLink, encodeEpochLink, type EpochLink } from "./stored/epoch
 import { decodeEvidence, encodeEvidence } from "./pbft/evidence.ts";
 import { makeBundle, readBundle, readExecutedBundle, type BundleParts } from "./client/bundle.ts";
 import { decodeClient, decodeToClient, encodeClient, encodeToClient } from "./client/client-frames.ts";
+import { encodeSingleReply } from "./client/single-reply.ts";
 import { createContext, type CodecOptions, type Context } from "./binary/context.ts";
 import { replicaSigningInput, seal, signedParts, type SignedParts } from "./binary/envelope.ts";
 import { SIGNATURE_BYTES } from "./limits.ts";
@@ -68,6 +71,8 @@ export interface Codec<P extends Protocol = Pbft> {
    * @throws NarsesError REQUEST_TOO_LARGE above FRAME_BYTES_MAX.
    */
   encodeToClient(m: ReplicaToClientMessage): Uint8Array;
+  /** Encodes a reply for a connection that `needsSingleReplies`. */
+  encodeSingleReply(client: ClientId, reply: Reply): Uint8Array;
   decodeToClient(frame: Uint8Array): Decoded<ReplicaToClientMessage>;
 
   /**
@@ -186,6 +191,7 @@ function commonCodec(c: Context): Omit<Codec, "encodePeer" | "decodePeer" | "enc
     encodeClient: (m) => encodeClient(c, m),
     decodeClient: (frame) => decodeClient(c, frame),
     encodeToClient: (m) => encodeToClient(c, m),
+    encodeSingleReply: (client, reply) => encodeSingleReply(c, client, reply),
     decodeToClient: (frame) => decodeToClient(c, frame),
     unsigned: (body) => unsigned(c, body),
     signingInput: (bytes) => replicaSigningInput(c, bytes),

@@ -24,8 +24,10 @@ export {
   eventsOf,
   withEvents,
   type OperationResult,
+  isNotExecuted,
 } from "./client/result.ts";
-export { CALL_RESULT_BYTES_MAX, digestPrefix, peekReply } from "./client/client-frames.ts";
+export { CALL_RESULT_BYTES_MAX } from "./client/client-frames.ts";
+export { needsSingleReplies } from "./client/single-reply.ts";
 export {
   BUNDLE_BYTES_MIN,
   METHOD_BYTES_MAX,

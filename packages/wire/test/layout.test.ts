@@ -60,6 +60,7 @@ const GOLDEN: readonly (readonly [name: string, length: number, hash: string])[]
   ["request", 142, "d0a4e57a46128b7becf243fbafca93ad3402b2cd3a5d513897bd4cb2cca469a9"],
   ["call", 22, "3da03b274542d8b084af639a20104d6e63a811b5365c7d73cd28c1d7a9f9ff83"],
   ["reply", 421, "6606e69a6065d9a426f17298fba4ac5ecc6b1f9299e0db53674f0ffe94d8a672"],
+  ["answers", 395, "42631586aedd85709a3f24ff9b6833832364908850705de13ae37ac4757fb15d"],
   ["refused", 54, "cd672848d9ec6e6955447a00a7a8a575784ce62b2ccb8dde9e026916e96a99f6"],
   ["call-result", 16, "531165fc00a4f70d0c4596c507de97e2da7c50e6c480a7bcda053fc969b2ad07"],
   ["executed", 50, "3026da253ee263fcdb442258354e2fc185da7bed3871ee42398c58c45bb330a5"],

@@ -30,7 +30,7 @@ import {
 } from "@narses/core";
 import { arbPaxos, arbPaxosRecord, paxosCodec } from "./support/paxos.ts";
 import { arbRaft, arbRaftRecord, raftCodec } from "./support/raft.ts";
-import { digestPrefix, encodedResultLeaf, peekReply, resultLeaf, type Decoded } from "../src/index.ts";
+import { encodedResultLeaf, resultLeaf, type Decoded } from "../src/index.ts";
 
 const RUNS = { numRuns: 40 };
 
@@ -139,19 +139,17 @@ describe("client messages", () => {
       fc.property(arb as fc.Arbitrary<ReplicaToClientMessage>, (message) => {
         const frame = codec.encodeToClient(message);
         const decoded = accepted(codec.decodeToClient(frame));
-        if (message.type === "reply" && decoded.type === "reply") {
+        if (message.type === "answers" && decoded.type === "answers") {
           // What the results were made from comes with them.
-          const { resultsBytes, ...read } = decoded.reply;
-          expect(read).toStrictEqual(message.reply);
-          expect(encodedResultLeaf(hasher, read.bundleDigest, resultsBytes ?? new Uint8Array(0))).toEqual(
-            resultLeaf(hasher, read.bundleDigest, read.results),
-          );
+          const replies = decoded.answers.replies.map(({ resultsBytes, ...read }) => {
+            expect(encodedResultLeaf(hasher, read.bundleDigest, resultsBytes ?? new Uint8Array(0))).toEqual(
+              resultLeaf(hasher, read.bundleDigest, read.results),
+            );
+            return read;
+          });
+          expect({ ...decoded.answers, replies }).toStrictEqual(message.answers);
         } else expect(decoded).toStrictEqual(message);
         expect(codec.encodeToClient(decoded)).toStrictEqual(frame);
-        const { reply } = message.type === "reply" ? message : { reply: undefined };
-        expect(peekReply(frame)).toEqual(
-          reply === undefined ? undefined : { prefix: digestPrefix(reply.bundleDigest), view: reply.view },
-        );
       }),
       RUNS,
     );

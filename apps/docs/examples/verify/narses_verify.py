@@ -1338,7 +1338,7 @@ def read_block(cluster: Cluster, data: bytes) -> Block:
         verify_certificate(reader, cluster, epoch, header)
     result_lists = [read_result_list(reader) for _ in range(reader.u16())]
     longest = max((len(each.results) for each in result_lists), default=0)
-    check("T1", longest <= epoch.parameters["bundleOperationsMax"], "a result list is too long")
+    check("T1", longest <= max(2, epoch.parameters["bundleOperationsMax"]), "a result list is too long")
     batch_time, bundles = (0, []) if header.batch_digest == ZERO else read_batch(reader, cluster, epoch, header)
     reader.end()
     if epoch.start:

@@ -138,15 +138,14 @@ export class Saboteur {
     return own;
   }
 
-  /** Rewrites a reply so that every operation appears to be refused. */
+  /** Rewrites the replies so that every operation appears to be refused. */
   #forged(frame: Uint8Array): Uint8Array {
     const { codec } = this.#options;
     const decoded = codec.decodeToClient(frame);
-    if (!decoded.ok || decoded.value.type !== "reply") return frame;
-    const { resultsBytes: _bytes, ...reply } = decoded.value.reply;
-    const results = reply.results.map(() =>
-      encodeResult({ status: "rejected", code: "OVERDRAFT", message: "your account is empty", data: {} }),
-    );
-    return codec.encodeToClient({ type: "reply", reply: { ...reply, results } });
+    if (!decoded.ok || decoded.value.type !== "answers") return frame;
+    const { answers } = decoded.value;
+    const lie = encodeResult({ status: "rejected", code: "OVERDRAFT", message: "your account is empty", data: {} });
+    const replies = answers.replies.map((reply) => ({ ...reply, results: reply.results.map(() => lie) }));
+    return codec.encodeToClient({ type: "answers", answers: { ...answers, replies } });
   }
 }

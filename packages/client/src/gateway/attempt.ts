@@ -17,7 +17,8 @@ export const SILENCE_MS = 12_000;
 /** Returns whether the same request may succeed later. */
 export const isTransient = (error: unknown): boolean => error instanceof NarsesError && error.code === "NOT_CONNECTED";
 
-export const isTimeout = (error: unknown): boolean => (error as Error | undefined)?.name === "TimeoutError";
+export const isTimeout = (error: unknown): boolean =>
+  error instanceof NarsesError ? error.code === "TIMEOUT" : (error as Error | undefined)?.name === "TimeoutError";
 
 export class Attempt {
   readonly url: string;
@@ -35,10 +36,6 @@ export class Attempt {
   /** Is aborted when the attempt ends, for whatever reason. */
   get signal(): AbortSignal {
     return this.#deadline.signal;
-  }
-
-  addressOf(path: string): string {
-    return this.url.replace(/\/$/, "") + path;
   }
 
   /** Events and receipts have no signed body, so a proof of the key may take the token's place. */

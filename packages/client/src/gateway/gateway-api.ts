@@ -40,6 +40,7 @@ export interface GatewayClient<
 > {
   /**
    * Signs an operation, and sends it until it is answered. It executes once. The result comes from a verified receipt.
+   * Operations that are submitted together share a bundle, and execute in the order of the calls.
    *
    * @throws NarsesError APP_REJECTED, NOT_EXECUTED, IN_DOUBT or TIMEOUT, as the `submit` of a direct client does.
    * @throws NarsesError CALL_FAILED if the gateway refuses, and RECEIPT_INVALID if its answer does not verify.

@@ -1,90 +1,48 @@
 /** Implements a client that trusts only receipts, and hands its signed bundles to an HTTP gateway. */
 import {
   conforming,
-  KEY_CONFLICT,
-  KEY_REPEATED,
-  KEYS_FULL,
   NarsesError,
-  requestId,
-  seqNum,
-  sessionNumber,
   toHex,
   type Application,
   type AppTypes,
-  type Bundle,
   type ClusterConfig,
   type Operation,
-  type SigningKey,
 } from "@narses/core";
 import { clusterIdOf, parseClusterFile } from "@narses/membership";
 import { Epochs } from "../epochs/epochs.ts";
 import { cursorText, inHistory, type EventCursor } from "../events/cursor.ts";
 import { checkHistory, historyOf } from "../events/position.ts";
-import { expiryOf, needsPriority, withDate, withDeferrals } from "../submit/attempts.ts";
 import { encodeApply, FirstResults } from "../submit/idempotency.ts";
-import { withSignature } from "../support/signing.ts";
-import { randomPart } from "../sessions/session-choice.ts";
 import { encodeOperation } from "../submit/bundle-size.ts";
-import { WORK_DEFERRED } from "../submit/flight.ts";
-import { refusalIn, settleWithResult } from "../submit/result.ts";
+import { refusalIn } from "../submit/result.ts";
 import type { SubmitOptions } from "../submit/submit-options.ts";
 import type { Submitted } from "../submit/unit.ts";
-import { Signal } from "../support/signal.ts";
 import { systemTimers } from "../support/timers.ts";
 import { verifyInEpochs, type VerifiedReceipt } from "../verify/receipt.ts";
-import { resultIn } from "../verify/excerpts.ts";
 import { acceptReceipt } from "../verify/verifier.ts";
 import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
-import { isTimeout, isTransient } from "./attempt.ts";
 import { followEvents } from "./events.ts";
 import { Gateways, isOnLoopback } from "./gateways.ts";
 import { keyProofs } from "./key-proof.ts";
-import { request, requestAnywhere } from "./requests.ts";
+import { PageSession, TIMEOUT_MS_DEFAULT } from "./page-session.ts";
+import { requestAnywhere } from "./requests.ts";
 import { Streams } from "./streams.ts";
 import type { AppClient } from "../app-client.ts";
-import { untilAborted } from "../support/abort.ts";
 import { deadline, withDeadline } from "../support/deadline.ts";
 import { liveSupplyOf } from "./live-supply.ts";
 import { LiveAnswers } from "../live/live-answers.ts";
 import type { LiveSource, LiveAnswer } from "../live/live-api.ts";
 
-/** A client of a gateway waits this long for a receipt, unless the call has a `timeoutMs`. It then fails with TIMEOUT. */
-const TIMEOUT_MS_DEFAULT = 30_000;
 /** The most bytes of all live questions of a page. In base64 they then fit a request. A further one gets REQUEST_TOO_LARGE. */
 const PAGE_QUESTION_BYTES_MAX = 783_000;
-const RETRY_MS = 500;
-/** A session that was idle for this long may be evicted, so the client takes a new one. */
-const SESSION_IDLE_MS = 60_000;
-/** A correct gateway can answer in an epoch that has just ended. The client then asks again, at most this often. */
-const LATE_ANSWERS_MAX = 2;
-/** An operation that was not executed for one of these reasons has used up its request id. */
-const FINAL_CODES: readonly string[] = ["STATE_FULL", KEY_REPEATED, KEY_CONFLICT, KEYS_FULL];
-/** With these outcomes a gateway says only that it could not carry the bundle. Another one may. */
-const UNCARRIED_CODES: readonly string[] = ["TIMEOUT", "CLOSED", "NOT_CONNECTED", "OVERLOADED"];
 
 type Options = Omit<GatewayClientOptions<unknown, unknown, unknown, unknown, AppTypes>, "url"> & {
   readonly gateways: Gateways;
 };
 
-/** One call of `submit` or `query`, which may need several bundles. */
-interface Call {
-  readonly operation: Operation;
-  readonly startedMs: number;
-  /** How long one gateway may stay silent. */
-  readonly patienceMs: number;
-  deferrals: number;
-  /** Why the last attempt has failed. */
-  problem?: string;
-}
-
-interface Forwarded {
-  readonly outcomes: readonly { readonly code?: string; readonly message?: string; readonly receipt?: string }[];
-}
-
 const asJson = (value: unknown): string =>
   JSON.stringify(value, (_, item: unknown) => (item instanceof Uint8Array ? toHex(item) : item));
 const forged = (problem: string): NarsesError => new NarsesError("RECEIPT_INVALID", `the gateway's receipt ${problem}`);
-const pause = (): Promise<void> => new Signal(systemTimers).wait(RETRY_MS);
 
 /** The cluster id fixes the first epoch, and the links prove the later ones. */
 async function fetchEpochs(options: Options, signal: AbortSignal): Promise<Epochs> {
@@ -109,16 +67,14 @@ class HttpClient implements GatewayClient {
   readonly #closing = new AbortController();
   readonly #streams: Streams;
   readonly #live: LiveAnswers;
-  #session: { readonly number: number; nextRid: number; usedMs: number } | undefined;
-  /** Operations are sent one at a time, so each acknowledges the one before it. */
-  #previous: Promise<unknown> = Promise.resolve();
-  /** How far the client's clock was behind the time of the last block that answered. */
-  #clockLagMs = 0;
+  readonly #session: PageSession;
 
   constructor(options: Options, epochs: Epochs) {
     this.#options = options;
     this.epochs = epochs;
     this.#streams = new Streams(options.gateways);
+    const fetchLinks = (signal: AbortSignal): Promise<void> => this.#fetchLinks(signal);
+    this.#session = new PageSession({ ...options, epochs, streams: this.#streams, fetchLinks });
     const proofs = keyProofs(options);
     options.gateways.prove = async (signal, isStale) => {
       if (isStale) await this.#fetchLinks(signal);
@@ -176,7 +132,10 @@ class HttpClient implements GatewayClient {
   }
 
   close(): void {
-    this.#closing.abort(new NarsesError("CLOSED", "the client was closed; call connectGateway to get a new one"));
+    const reason = new NarsesError("CLOSED", "the client was closed; call connectGateway to get a new one");
+    this.#closing.abort(reason);
+    this.#session.close(reason);
+    this.#streams.close();
   }
 
   /** @throws NarsesError POSITION_INVALID if the position belongs to another history. */
@@ -198,115 +157,16 @@ class HttpClient implements GatewayClient {
 
   async #fetchLinks(signal: AbortSignal): Promise<void> {
     learn(this.epochs, await fetchEpochs(this.#options, signal));
+    this.#session.onEpoch();
   }
 
-  #enqueue(operation: Operation, { signal: given, timeoutMs = TIMEOUT_MS_DEFAULT }: SubmitOptions): Promise<Submitted> {
-    const { signal, end } = deadline(timeoutMs, [this.#closing.signal, given]);
-    const patienceMs = this.#options.gateways.patienceFor(timeoutMs);
-    const call: Call = { operation, startedMs: systemTimers.now(), patienceMs, deferrals: 0 };
-    const own = this.#previous
-      .then(() => this.#send(call, signal))
-      .catch((error: unknown) => this.#firstResults.instead(error, operation, signal));
-    // The session is dropped before the next operation begins, so that it is not signed for a closed one.
-    this.#previous = own.catch((error: unknown) => {
-      if (error instanceof NarsesError && ["IN_DOUBT", "NOT_EXECUTED"].includes(error.code)) this.#session = undefined;
-    });
-    // The deadline also holds while an earlier operation is under way.
-    return untilAborted(own, signal)
-      .finally(end)
-      .catch((error: unknown) => {
-        if (!isTimeout(error) || given?.aborted === true) throw error;
-        const cause = call.problem === undefined ? "" : ` (${call.problem})`;
-        const message = `the gateway gave no receipt within ${timeoutMs} ms${cause}; the operation may still execute`;
-        throw withDeferrals(new NarsesError("TIMEOUT", message, { timeoutMs }), call.deferrals);
-      });
-  }
-
-  async #sign({ operation, startedMs, patienceMs, deferrals }: Call, signal: AbortSignal): Promise<Bundle> {
-    const nowMs = systemTimers.now();
-    if (this.#session === undefined || nowMs - this.#session.usedMs > SESSION_IDLE_MS) {
-      // A false head can only keep the session from opening, which `#settle` reports as IN_DOUBT.
-      const { value } = await request(this.#options.gateways, "/status", { signal, patienceMs, field: "head" });
-      const { head } = value as { head: number };
-      this.#session = { number: sessionNumber(seqNum(head), randomPart()), nextRid: 1, usedMs: nowMs };
-    }
-    this.#session.usedMs = nowMs;
-    const rid = this.#session.nextRid++;
-    const parts = { session: this.#session.number, ridFirst: requestId(rid), ackLow: rid - 1 };
-    const { cluster, codec } = this.epochs.current;
-    const operations = [withDate(cluster, operation, startedMs + this.#clockLagMs)];
-    const claimsTurn = needsPriority(cluster, deferrals);
-    const make = (key: SigningKey): Bundle => codec.makeBundle({ ...parts, key, claimsTurn, operations });
-    return withSignature(this.#options.key, make, { signal });
-  }
-
-  async #send(call: Call, signal: AbortSignal): Promise<Submitted> {
-    let bundle: Bundle | undefined;
-    let lateAnswers = 0;
-    for (;;) {
-      signal.throwIfAborted();
-      try {
-        bundle ??= await this.#sign(call, signal);
-        const { url } = this.#options.gateways;
-        const { outcomes } = await this.#forward(bundle, call, signal);
-        const [{ code, message, receipt } = {}] = outcomes;
-        if (receipt !== undefined) {
-          const submitted = await this.#settle(bundle, Uint8Array.fromBase64(receipt), signal);
-          if (submitted !== undefined) return submitted;
-          const expired = expiryOf(this.epochs.current.cluster, call.operation, systemTimers.now() - call.startedMs);
-          if (expired !== undefined) throw expired;
-          call.deferrals++;
-          bundle = undefined;
-          continue;
-        }
-        // Without a receipt, nothing proves that the operation did not execute.
-        if (!UNCARRIED_CODES.includes(String(code))) {
-          const problem = `the gateway has no receipt, and reports ${code}: ${message}`;
-          throw new NarsesError("IN_DOUBT", `${problem}; it holds the signed operation, which may yet execute`);
-        }
-        this.#options.gateways.leave(url);
-        call.problem = String(message);
-      } catch (error) {
-        const isLate = error instanceof NarsesError && error.data["check"] === "epoch";
-        if (isLate ? ++lateAnswers > LATE_ANSWERS_MAX : !isTransient(error)) throw error;
-        call.problem = (error as Error).message;
-      }
-      await pause();
-    }
-  }
-
-  /** A gateway forwards nothing for a client that has not read its epoch, because it might not read the receipt. */
-  async #forward(bundle: Bundle, { patienceMs }: Call, signal: AbortSignal): Promise<Forwarded> {
-    for (;;) {
-      const { epoch } = this.epochs.current.cluster;
-      try {
-        const sending = { body: { bundle: bundle.bytes.toBase64(), epoch }, signal, patienceMs, field: "outcomes" };
-        return (await request(this.#options.gateways, "/forward", sending)).value as Forwarded;
-      } catch (error) {
-        if (!(error instanceof NarsesError) || error.data["code"] !== "EPOCH_STALE") throw error;
-        await this.#fetchLinks(signal);
-        // Behind one address, another gateway may not know that epoch yet.
-        if (this.epochs.current.cluster.epoch === epoch) await pause();
-      }
-    }
-  }
-
-  /** Returns undefined if the receipt proves that the operation was deferred, so that it is safe to sign it again. */
-  async #settle(bundle: Bundle, bytes: Uint8Array, signal: AbortSignal): Promise<Submitted | undefined> {
-    if (this.epochs.isAhead(bytes)) await this.#fetchLinks(signal);
-    const { receipt, facts } = acceptReceipt(this.epochs, bytes, { bundle: bundle.bytes });
-    const { seq, block, result } = facts;
-    this.#clockLagMs = Math.max(0, receipt.header.timestampMs - systemTimers.now());
-    if (result.status === "not-executed" && result.code === WORK_DEFERRED) return undefined;
-    // The gateway holds the signed bundle. Unless this block used up its request id, another block may execute it.
-    if (result.status === "not-executed" && !FINAL_CODES.includes(result.code)) {
-      const message = `block ${seq} did not execute the operation (${result.code}), but another block may have`;
-      const data = { code: result.code, session: bundle.session, seq, block, receipt };
-      throw new NarsesError("IN_DOUBT", `${message} or may yet; submit it again only if it is idempotent`, data);
-    }
-    return new Promise((resolve, reject) =>
-      settleWithResult({ resolve, reject }, resultIn(receipt), { seq, block, receipt }, bundle.session),
-    );
+  async #enqueue(operation: Operation, options: SubmitOptions): Promise<Submitted> {
+    const { signal, timeoutMs = TIMEOUT_MS_DEFAULT } = options;
+    const limits = { timers: systemTimers, deadlineMs: systemTimers.now() + timeoutMs, signal };
+    const outcomes = await this.#session.enqueue(operation, options);
+    const [outcome] = await this.#firstResults.replace(outcomes, [operation], limits);
+    if (outcome?.status === "fulfilled") return outcome.value;
+    throw outcome?.reason;
   }
 }
 

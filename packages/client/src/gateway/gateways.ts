@@ -8,6 +8,8 @@ export function isOnLoopback(url: string): boolean {
   return /^(localhost|127(\.\d+){3}|\[::1\])$/.test(URL.parse(url, page)?.hostname ?? "");
 }
 
+export const addressOf = (url: string, path: string): string => url.replace(/\/$/, "") + path;
+
 /** The gateways of a client. It uses one until that fails, and then the next. */
 export class Gateways {
   readonly token: string | undefined;

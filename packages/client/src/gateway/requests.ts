@@ -1,6 +1,6 @@
 /** Sends HTTP requests to a gateway. Nothing that comes back is verified here. */
 import { Attempt, isTransient, SILENCE_MS } from "./attempt.ts";
-import type { Gateways } from "./gateways.ts";
+import { addressOf, type Gateways } from "./gateways.ts";
 
 /** A browser does not report the progress of an upload, so a request gets more time for each of this many bytes. */
 const UPLOAD_BYTES_PER_MS = 5;
@@ -55,7 +55,7 @@ export async function respond(attempt: Attempt, path: string, body: unknown, pat
     ...(body !== undefined && { "content-type": "application/json" }),
   };
   const text = body === undefined ? "" : JSON.stringify(body);
-  const fetching = fetch(attempt.addressOf(path), {
+  const fetching = fetch(addressOf(attempt.url, path), {
     headers,
     signal,
     ...(text !== "" && { method: "POST", body: text }),

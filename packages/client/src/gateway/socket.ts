@@ -1,9 +1,10 @@
 /**
- * Carries all streams of a client over one WebSocket, which does not count among a browser's six connections.
+ * Carries a client's streams and bundles over one WebSocket, which does not count among a browser's six connections.
  * The manual's page "The gateway's WebSocket" describes the messages.
  */
 import { onAbort } from "../support/abort.ts";
 import { SILENCE_MS, type Attempt } from "./attempt.ts";
+import { encodeBundleMessage, type BundleMessage } from "./bundle-message.ts";
 
 export const SOCKET_PATH = "/streams";
 /** The most streams that a client opens on its WebSocket. It opens further ones over HTTP. */
@@ -12,14 +13,22 @@ const GREETING_MS = 5_000;
 /** A gateway waits for confirmations, so only a faulty one has this many pieces of one stream under way. */
 const UNREAD_PIECES = 1_024;
 
+/** A gateway closes an idle socket after 30 s. One that has been quiet nearly as long may be dead, and gets no bundle. */
+const QUIET_MS_MAX = 25_000;
+/** Node has these methods. With them, a socket that only waits for further bundles does not keep the program alive. */
+const REF = Symbol.for("nodejs.ref");
+const UNREF = Symbol.for("nodejs.unref");
+
 /** The part of the platform's WebSocket that is used here. */
 interface Platform {
   binaryType: string;
   onmessage: (event: { readonly data: string | ArrayBuffer }) => void;
   onclose: () => void;
   onerror: () => void;
-  send(text: string): void;
+  send(message: string | Uint8Array): void;
   close(): void;
+  [REF]?(): void;
+  [UNREF]?(): void;
 }
 
 /** A piece of a stream, its refusal, or its end. */
@@ -45,9 +54,16 @@ function socketAddress(address: string): string {
 export class Socket {
   readonly #platform: Platform;
   readonly #inboxes = new Map<number, Inbox>();
-  readonly #greeting: Promise<boolean>;
+  /** What receives the answer to each bundle that is under way. */
+  readonly #awaited = new Map<number, (receipt: Uint8Array | undefined) => void>();
+  /** Resolves with whether the socket has opened. */
+  readonly greeting: Promise<boolean>;
   #greeted: (isGreeted: boolean) => void = () => undefined;
   #lastId = 0;
+  #heardAtMs = Date.now();
+  #isKept = false;
+  /** Whether the gateway has offered to take bundles in its greeting. */
+  takesBundles = false;
   isClosed = false;
 
   /** @throws if the platform has no WebSocket, or forbids this one. */
@@ -58,11 +74,32 @@ export class Socket {
     this.#platform.onmessage = ({ data }) => this.#receive(data);
     this.#platform.onclose = this.#platform.onerror = () => this.close();
     const timer = setTimeout(() => this.close(), GREETING_MS);
-    this.#greeting = new Promise<boolean>((resolve) => (this.#greeted = resolve)).finally(() => clearTimeout(timer));
+    this.greeting = new Promise<boolean>((resolve) => (this.#greeted = resolve)).finally(() => clearTimeout(timer));
   }
 
   get isFull(): boolean {
     return this.#inboxes.size >= SOCKET_STREAMS_MAX;
+  }
+
+  /** Keeps the socket open for bundles, also without streams. Returns whether it can carry one now. */
+  keepForBundles(): boolean {
+    this.#isKept = true;
+    if (this.#inboxes.size === 0 && Date.now() - this.#heardAtMs > QUIET_MS_MAX) this.close();
+    return this.takesBundles && !this.isClosed;
+  }
+
+  /**
+   * Sends a bundle. `answer` is called once, with the receipt, or with undefined after any failure. The returned function
+   * stops the wait.
+   */
+  forward(message: Omit<BundleMessage, "id">, answer: (receipt: Uint8Array | undefined) => void): () => void {
+    const id = ++this.#lastId;
+    this.#awaited.set(id, answer);
+    this.#platform.send(encodeBundleMessage({ ...message, id }));
+    return () => {
+      // The socket may be dead. Its streams would notice that themselves.
+      if (this.#awaited.delete(id) && this.#inboxes.size === 0) this.close();
+    };
   }
 
   /** Resolves when the stream has begun, or with undefined if the socket does not open. The attempt's end ends it. */
@@ -71,13 +108,14 @@ export class Socket {
     const id = ++this.#lastId;
     const inbox: Inbox = { arrivals: [] };
     this.#inboxes.set(id, inbox);
+    this.#platform[REF]?.();
     let isAsked = false;
     onAbort(attempt.signal, () => {
       this.#inboxes.delete(id);
-      if (this.#inboxes.size === 0) this.close();
-      else if (isAsked) this.#send({ type: "end", id });
+      this.#restIfIdle();
+      if (isAsked) this.#send({ type: "end", id });
     });
-    if (!(await attempt.hear(this.#greeting, SILENCE_MS))) return undefined;
+    if (!(await attempt.hear(this.greeting, SILENCE_MS))) return undefined;
     const token = await attempt.tokenFor(path);
     attempt.signal.throwIfAborted();
     isAsked = true;
@@ -98,7 +136,13 @@ export class Socket {
     this.isClosed = true;
     this.#greeted(false);
     this.#platform.close();
-    for (const id of this.#inboxes.keys()) this.#deliver(id, {});
+    for (const id of [...this.#inboxes.keys(), ...this.#awaited.keys()]) this.#deliver(id, {});
+  }
+
+  #restIfIdle(): void {
+    if (this.#inboxes.size > 0) return;
+    if (this.#isKept && this.takesBundles) this.#platform[UNREF]?.();
+    else this.close();
   }
 
   /** The gateway sends nothing new until each piece is confirmed, because a browser would queue without limit. */
@@ -126,16 +170,25 @@ export class Socket {
 
   #receive(data: string | ArrayBuffer): void {
     this.#greeted(true);
+    this.#heardAtMs = Date.now();
     try {
       if (typeof data !== "string") return this.#deliver(new DataView(data).getUint32(0), new Uint8Array(data, 4));
-      const message = JSON.parse(data) as { readonly id: number; readonly status?: number };
-      this.#deliver(message.id, message);
+      const message = JSON.parse(data) as {
+        readonly id?: number;
+        readonly status?: number;
+        readonly bundles?: boolean;
+      };
+      if (message.id !== undefined) return this.#deliver(message.id, message);
+      this.takesBundles = message.bundles === true;
+      this.#restIfIdle();
     } catch {
       this.close();
     }
   }
 
   #deliver(id: number, arrival: Arrival): void {
+    const answer = this.#awaited.get(id);
+    if (this.#awaited.delete(id)) return answer?.(arrival instanceof Uint8Array ? arrival : undefined);
     const inbox = this.#inboxes.get(id);
     if (inbox === undefined) return;
     if (inbox.arrivals.push(arrival) > UNREAD_PIECES) this.close();

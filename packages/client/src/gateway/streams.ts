@@ -1,7 +1,7 @@
 /** Opens the streams of a client: on its WebSocket, or over HTTP where no WebSocket can be opened. */
 import { systemTimers } from "../support/timers.ts";
 import { Attempt, isTransient, SILENCE_MS } from "./attempt.ts";
-import type { Gateways } from "./gateways.ts";
+import { addressOf, type Gateways } from "./gateways.ts";
 import { chunksOf, respond } from "./requests.ts";
 import { serverSentEvents, type Fields } from "./server-sent-events.ts";
 import { Socket, SOCKET_PATH } from "./socket.ts";
@@ -57,6 +57,8 @@ export class Streams {
   readonly #sockets = new Map<string, Socket>();
   /** Until when each gateway is asked without a WebSocket. */
   readonly #withoutSocket = new Map<string, number>();
+  /** Until when no WebSocket is opened to each gateway just for bundles. */
+  readonly #withoutBundles = new Map<string, number>();
 
   constructor(gateways: Gateways) {
     this.#gateways = gateways;
@@ -73,6 +75,34 @@ export class Streams {
   /** Opens a stream that the caller closes after its first event. */
   openBriefly(path: string, body: unknown, signal: AbortSignal): Promise<Stream> {
     return this.#attempt(signal, (attempt) => overHttp(attempt, path, body));
+  }
+
+  /** Returns the socket to a gateway if it can carry a bundle now. With `mayOpen`, one is opened for later bundles. */
+  socketForBundles(url: string, mayOpen: boolean): Socket | undefined {
+    const known = this.#sockets.get(url);
+    if (known?.keepForBundles() === true) return known;
+    if (!mayOpen || known?.isClosed === false || systemTimers.now() < (this.#withoutBundles.get(url) ?? 0))
+      return undefined;
+    const socket = this.#socketTo(url);
+    socket?.keepForBundles();
+    void socket?.greeting.then(() => {
+      if (!socket.takesBundles) this.#withoutBundles.set(url, systemTimers.now() + WITHOUT_SOCKET_MS);
+    });
+    return undefined;
+  }
+
+  close(): void {
+    for (const socket of this.#sockets.values()) socket.close();
+  }
+
+  #socketTo(url: string): Socket | undefined {
+    if (systemTimers.now() < (this.#withoutSocket.get(url) ?? 0)) return undefined;
+    try {
+      if (this.#sockets.get(url)?.isClosed !== false) this.#sockets.set(url, new Socket(addressOf(url, SOCKET_PATH)));
+      return this.#sockets.get(url);
+    } catch {
+      return undefined;
+    }
   }
 
   async #attempt<T extends Stream | undefined>(
@@ -94,15 +124,8 @@ export class Streams {
 
   async #overSocket(attempt: Attempt, path: string, body: unknown): Promise<Stream | undefined> {
     const { url } = attempt;
-    if (systemTimers.now() < (this.#withoutSocket.get(url) ?? 0)) return undefined;
-    let socket = this.#sockets.get(url);
-    try {
-      if (socket === undefined || socket.isClosed) socket = new Socket(attempt.addressOf(SOCKET_PATH));
-    } catch {
-      return undefined;
-    }
-    this.#sockets.set(url, socket);
-    if (socket.isFull) return undefined;
+    const socket = this.#socketTo(url);
+    if (socket === undefined || socket.isFull) return undefined;
     const opened = await socket.open(attempt, path, body);
     if (opened !== undefined) return streamOf(attempt, opened.chunks, opened.change);
     this.#withoutSocket.set(url, systemTimers.now() + WITHOUT_SOCKET_MS);

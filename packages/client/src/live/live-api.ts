@@ -38,7 +38,7 @@ export interface LiveSource<Question = unknown, Answer = unknown, Types extends 
 /** The most live questions of one page or stream. A further one is refused. */
 export const LIVE_STREAM_QUESTIONS_MAX = 100;
 /** The most live questions of one mirror or gateway. Further ones fail with OVERLOADED. */
-export const LIVE_QUESTIONS_MAX = 10_000;
+export const LIVE_QUESTIONS_MAX = 50_000;
 /** The most single reads that wait for one mirror. Further ones fail with OVERLOADED. */
 export const WAITING_READS_MAX = 1_000;
 

@@ -1,42 +1,32 @@
 /**
- * Queues operations, signs them as bundles with consecutive request ids, and passes the bundles to the dispatcher.
+ * The session of a direct client. It passes the replicas' answers to the dispatchers of its own and of forwarded bundles.
  *
- * If the cluster evicts the session, the unsent operations continue in a new session. Operations that were sent and not
- * answered fail with IN_DOUBT.
+ * If the cluster evicts the session, the operations that were sent and not answered fail with IN_DOUBT.
  */
 import {
   NarsesError,
-  type Bundle,
+  rejection,
+  type Answers,
   type Digest,
   type Operation,
   type Rejection,
   type ReplicaId,
   type Reply,
   type SeqNum,
-  type SigningKey,
 } from "@narses/core";
-import { expiryOf, needsPriority, withDate, withDeferrals } from "../submit/attempts.ts";
-import { BUNDLE_OVERHEAD_BYTES, fitsOneBundle, loweredLimitsText, operationBytes } from "../submit/bundle-size.ts";
-import { BundleTiming } from "../submit/bundle-timing.ts";
-import { DeferredOperations } from "../submit/deferred.ts";
-import { Dispatcher } from "../submit/dispatcher.ts";
+import { createBlockRegistry } from "../submit/block-registry.ts";
+import { Dispatcher, type DispatcherParts } from "../submit/dispatcher.ts";
 import { answerMissing } from "../submit/flight.ts";
-import { Forwarding } from "../submit/forwarding.ts";
-import type { Links } from "../connection/links.ts";
-import type { Membership } from "../cluster/membership.ts";
-import { checkTimeoutMs, type ResolvedOptions } from "../options.ts";
-import { Outbox, type PackLimits } from "../submit/outbox.ts";
+import { Forwarding, type Forwarded } from "../submit/forwarding.ts";
+import { HeardOutcomes, type Heard } from "../submit/heard-outcomes.ts";
+import { PresumedPrimary } from "../submit/presumed-primary.ts";
+import { Bundler } from "./bundler.ts";
 import { chooseSession, isEvicted, randomPart, type SessionAnswer } from "./session-choice.ts";
-import { SessionIds } from "./session-ids.ts";
-import { bundleBytesFor, withSignature } from "../support/signing.ts";
 import { listed } from "../support/text.ts";
-import { Unit, type Submission, type Submitted } from "../submit/unit.ts";
+import type { Submission, Submitted } from "../submit/unit.ts";
 import type { SubmitOptions } from "../submit/submit-options.ts";
 
-export interface SessionOptions {
-  readonly membership: Membership;
-  readonly links: Links;
-  readonly options: ResolvedOptions;
+export interface SessionOptions extends Pick<DispatcherParts, "membership" | "links" | "options" | "onForged"> {
   /** Number of the first session. */
   readonly session: number;
   /**
@@ -44,7 +34,8 @@ export interface SessionOptions {
    * closed.
    */
   readonly ask: (session: number | undefined, timeoutMs: number) => Promise<readonly SessionAnswer[]>;
-  readonly onForged: (from: ReplicaId, reason: Rejection) => void;
+  /** Makes a control call without parameters. */
+  readonly call: (replica: ReplicaId, method: string) => Promise<unknown>;
 }
 
 /** The state of a client's session, as part of its status. */
@@ -73,100 +64,77 @@ export interface SessionStatus {
   readonly retransmissions: number;
 }
 
-/** The session number while a new session is being chosen. No bundle has this number. */
+/** The session number in the status while a new session is being chosen. No bundle has this number. */
 const NO_SESSION = -1;
 
 export class Session {
-  readonly #membership: Membership;
-  readonly #links: Links;
-  readonly #options: ResolvedOptions;
+  readonly #parts: DispatcherParts;
   readonly #ask: SessionOptions["ask"];
-  readonly #outbox = new Outbox();
-  readonly #deferred = new DeferredOperations();
-  readonly #dispatcher: Dispatcher;
+  readonly #bundler: Bundler<Dispatcher>;
   readonly #forwarding: Forwarding;
-  readonly #timing: BundleTiming;
-  #session: number;
-  #ids = new SessionIds();
-  /** True while the client asks the replicas which session to use. No new bundle is sent meanwhile. */
-  #asking = false;
-  #lastUseMs: number;
-  /** The operations that wait for an asynchronous signer. No other bundle is made meanwhile, so they keep their ids. */
-  #signing: readonly Submission[] | undefined;
-  #signerWait = new AbortController();
-  #closed: Error | undefined;
+  readonly #dispatchers: readonly Dispatcher[];
 
-  constructor({ membership, links, options, session, ask, onForged }: SessionOptions) {
-    this.#membership = membership;
-    this.#links = links;
-    this.#options = options;
-    this.#session = session;
+  constructor({ session, ask, call, ...given }: SessionOptions) {
+    const { membership, options } = given;
+    const primary = new PresumedPrimary(membership, options);
+    const parts = { ...given, primary, outcomes: new HeardOutcomes(), blocks: createBlockRegistry() };
+    this.#parts = parts;
     this.#ask = ask;
-    this.#lastUseMs = options.timers.now();
-    this.#timing = new BundleTiming(options.timers, () => this.#flush());
-    this.#forwarding = new Forwarding({ membership, links, options, onForged });
-    this.#dispatcher = new Dispatcher({
+    this.#forwarding = new Forwarding(parts, call);
+    this.#bundler = new Bundler({
       membership,
-      links,
       options,
-      onForged,
-      onDeferred: ({ ridFirst }, submissions) => this.#defer(ridFirst, submissions),
-      onCompleted: ({ session: of, ridFirst, operationCount }, evicted) => {
-        this.#lastUseMs = options.timers.now();
-        if (of === this.#session) {
-          if (evicted) this.#replace();
-          else this.#ids.answered(ridFirst, operationCount);
-        }
-        this.#timing.flushSoon();
-      },
+      session,
+      courier: ({ onCompleted, onDeferred }) =>
+        new Dispatcher({
+          ...parts,
+          onDeferred,
+          onCompleted: (bundle, evicted) => {
+            onCompleted(bundle, evicted);
+            this.#bundler.replaceEndedSession();
+          },
+        }),
+      chooseSession: (idle) => (idle === undefined ? this.#replace() : this.#confirm(idle)),
+      timeoutError: (submission, timeoutMs) => this.#timeoutError(submission, timeoutMs),
     });
+    this.#dispatchers = [this.#bundler.courier, this.#forwarding.dispatcher];
   }
 
-  /**
-   * Queues operations that must travel in one bundle, and resolves with the outcome of each. They must fit one bundle
-   * (see `splitIntoUnits`).
-   */
+  /** See `Bundler.enqueue`. */
   enqueue(
     operations: readonly Operation[],
-    { signal, timeoutMs: wanted }: SubmitOptions,
+    options: SubmitOptions,
   ): Promise<readonly PromiseSettledResult<Submitted>[]> {
-    const { timers, timeouts, tracer } = this.#options;
-    const timeoutMs = checkTimeoutMs("timeoutMs", wanted ?? timeouts.operationMs);
-    const refusal: unknown = this.#closed ?? (signal?.aborted === true ? signal.reason : this.#overload(operations));
-    if (refusal !== undefined) return Promise.resolve(operations.map(() => ({ status: "rejected", reason: refusal })));
-    const unit = new Unit({
-      operations,
-      timers,
-      timeoutMs,
-      signal,
-      timeoutError: (submission) => withDeferrals(this.#timeoutError(submission, timeoutMs), submission.deferrals),
-      onGivenUp: (given, submission) => {
-        this.#outbox.forget(given, submission);
-        if (this.#signing?.every(({ settled }) => settled) === true) this.#signerWait.abort();
-      },
-      submitting: tracer && { atMs: tracer.nowMs(), caller: tracer.caller?.() },
-    });
-    this.#outbox.add(unit);
-    this.#timing.flushSoon();
-    return unit.settled;
+    return this.#bundler.enqueue(operations, options);
   }
 
-  /** Submits a bundle that another client signed, and resolves with the outcome of each operation. */
-  forward(bundle: Uint8Array, options: SubmitOptions): Promise<readonly PromiseSettledResult<Submitted>[]> {
+  /** Submits a bundle that another client signed. */
+  forward(bundle: Uint8Array, options: SubmitOptions): Promise<Forwarded> {
     return this.#forwarding.carry(bundle, options);
   }
 
-  /** Returns true if the frame is a reply to a settled bundle, so that it need not be decoded. */
-  isLate(from: ReplicaId, frame: Uint8Array): boolean {
-    return this.#dispatcher.isLate(from, frame) || this.#forwarding.isLate(from, frame);
-  }
-
   /**
-   * Handles a reply, and returns the reason if the reply is rejected.
+   * Handles what a replica has sent about one block. Returns the first reason for which any of it is rejected.
    * @throws InvariantViolation if certified answers contradict each other.
    */
-  onReply(from: ReplicaId, reply: Reply): Rejection | undefined {
-    return this.#carrierOf(reply.bundleDigest).onReply(from, reply);
+  onAnswers(from: ReplicaId, answers: Answers): Rejection | undefined {
+    const { primary, outcomes, options } = this.#parts;
+    const { sender, block } = answers.outcome.body;
+    if (sender !== from) return rejection("SENDER_MISMATCH", `outcome of replica ${sender}`);
+    if (primary.report(from, answers.view)) this.#forwarding.dispatcher.followPrimary();
+    if (this.#isIdle) return answers.replies[0] && this.#unlessLate(answers.replies[0]);
+    const known = outcomes.of(from, block);
+    const heard = known ?? outcomes.add(from, answers, options.timers.now());
+    let problem: Rejection | undefined;
+    for (const reply of answers.replies) {
+      const own = this.#onReply(from, reply, heard);
+      problem ??= own;
+    }
+    const others = known === undefined ? outcomes.allOf(block).filter((other) => other !== heard) : [];
+    for (const { proven } of others)
+      for (const digest of proven) for (const dispatcher of this.#dispatchers) dispatcher.countAgain(digest);
+    if (this.#isIdle) outcomes.clear();
+    return problem;
   }
 
   /**
@@ -174,236 +142,110 @@ export class Session {
    * @throws InvariantViolation if certified answers contradict each other.
    */
   onExecuted(from: ReplicaId, bundleDigest: Digest, seq: SeqNum, leafIndex: number): void {
-    this.#carrierOf(bundleDigest).onExecuted(from, bundleDigest, seq, leafIndex);
+    for (const dispatcher of this.#dispatchers) dispatcher.onExecuted(from, bundleDigest, seq, leafIndex);
   }
 
   onRefused(from: ReplicaId, bundleDigest: Digest, code: string, detail: string): void {
-    this.#carrierOf(bundleDigest).onRefused(from, bundleDigest, code, detail);
+    for (const dispatcher of this.#dispatchers) dispatcher.onRefused(from, bundleDigest, code, detail);
   }
 
   onConnected(replica: ReplicaId): void {
-    this.#dispatcher.onConnected(replica);
-    this.#forwarding.onConnected(replica);
+    for (const dispatcher of this.#dispatchers) dispatcher.onConnected(replica);
   }
 
   onDisconnected(replica: ReplicaId): void {
-    this.#dispatcher.onDisconnected(replica);
+    this.#bundler.courier.onDisconnected(replica);
+    this.#forwarding.onDisconnected(replica);
   }
 
   onEpoch(): void {
-    // A unit that no longer fits a bundle would block the queue.
-    const { parameters } = this.#membership.cluster;
-    const text = `the operation was not sent, because ${loweredLimitsText(parameters)}; submit it again in smaller parts`;
-    const fits = (operations: readonly Operation[]): boolean => fitsOneBundle(operations, parameters);
-    const deferred = this.#deferred.groups.filter((group) => !fits(group.map(({ operation }) => operation)));
-    for (const submission of [...deferred.flat(), ...this.#outbox.removeUnless(fits)])
-      submission.reject(new NarsesError("REQUEST_TOO_LARGE", text, { sent: false }));
-    this.#dispatcher.onEpoch();
-    this.#forwarding.onEpoch();
-    this.#timing.flushSoon();
+    this.#parts.outcomes.clear();
+    this.#bundler.onEpoch();
+    for (const dispatcher of this.#dispatchers) dispatcher.onEpoch();
   }
 
   close(reason: Error): void {
-    this.#closed ??= reason;
-    for (const submission of [...this.#deferred.groups.flat(), ...this.#outbox.drain()]) submission.reject(reason);
-    this.#timing.endHold();
-    this.#signerWait.abort(reason);
-    this.#dispatcher.close(reason);
+    this.#bundler.close(reason);
     this.#forwarding.close(reason);
   }
 
   status(): SessionStatus {
-    const { flights, view, primary, retransmissions } = this.#dispatcher;
-    const now = this.#options.timers.now();
+    const { primary, options } = this.#parts;
+    const { courier, session = NO_SESSION, ids, outbox } = this.#bundler;
+    const { flights } = courier;
+    const now = options.timers.now();
     return {
-      view,
-      primary,
-      session: this.#session,
-      nextRid: this.#ids.next,
-      ackLow: this.#ids.ackLow,
+      view: primary.view,
+      primary: primary.replica,
+      session,
+      nextRid: ids.next,
+      ackLow: ids.ackLow,
       bundlesInFlight: flights.length,
       operationsInFlight: flights.reduce((sum, flight) => sum + flight.submissions.length, 0),
       oldestInFlightMs: flights.reduce((oldest, flight) => Math.max(oldest, now - flight.sentAtMs), 0),
-      queuedOperations: this.#outbox.operations,
-      queuedBytes: this.#outbox.bytes,
-      retransmissions,
+      queuedOperations: outbox.operations,
+      queuedBytes: outbox.bytes,
+      retransmissions: courier.retransmissions + this.#forwarding.dispatcher.retransmissions,
     };
   }
 
-  #defer(ridFirst: number, submissions: readonly Submission[]): void {
-    const nowMs = this.#options.timers.now();
-    for (const submission of submissions) {
-      submission.deferrals++;
-      const expired = expiryOf(this.#membership.cluster, submission.operation, nowMs - submission.startedMs);
-      if (expired !== undefined) submission.reject(expired);
-    }
-    this.#deferred.add(ridFirst, submissions);
+  get #isIdle(): boolean {
+    return this.#dispatchers.every(({ size }) => size === 0);
   }
 
-  #carrierOf(bundleDigest: Digest): Dispatcher | Forwarding {
-    return this.#forwarding.knows(bundleDigest) ? this.#forwarding : this.#dispatcher;
+  #onReply(from: ReplicaId, reply: Reply, heard: Heard): Rejection | undefined {
+    const dispatcher = this.#dispatchers.find((each) => each.flightOf(reply.bundleDigest) !== undefined);
+    return dispatcher === undefined ? this.#unlessLate(reply) : dispatcher.onReply(from, reply, heard);
   }
 
-  #overload(operations: readonly Operation[]): NarsesError | undefined {
-    const { queuedOperations, queuedBytes } = this.#options.limits;
-    const bytes = operations.reduce((sum, operation) => sum + operation.payload.length, this.#outbox.bytes);
-    if (this.#outbox.operations + operations.length <= queuedOperations && bytes <= queuedBytes) return undefined;
-    const waiting = `${this.#outbox.operations} operations with ${this.#outbox.bytes} bytes are queued`;
-    return new NarsesError(
-      "OVERLOADED",
-      `${waiting}, and the limits are ${queuedOperations} operations and ` +
-        `${queuedBytes} bytes; submit again when some are answered`,
-      {
-        queuedOperations,
-        queuedBytes,
-      },
+  #unlessLate({ bundleDigest }: Reply): Rejection | undefined {
+    if (this.#dispatchers.some((dispatcher) => dispatcher.hasSettled(bundleDigest))) return undefined;
+    const detail = `reply for bundle ${bundleDigest}, which this client did not send or which was answered long ago`;
+    return rejection("UNSOLICITED", detail);
+  }
+
+  /** Replaces an evicted session. Its other bundles in flight get their own EVICTED answers. */
+  async #replace(): Promise<number> {
+    const { membership, options } = this.#parts;
+    const answers = await this.#ask(undefined, Number.POSITIVE_INFINITY);
+    const session = chooseSession(answers, membership.quorums, randomPart());
+    options.logger.warn(
+      { session },
+      "the cluster has evicted this client's session; the client continues in a new session",
     );
+    return session;
   }
 
-  /** Replaces the evicted session. Its other bundles in flight get their own EVICTED answers. */
-  #replace(): void {
-    const evicted = this.#session;
-    this.#session = NO_SESSION;
-    this.#wait(this.#ask(undefined, Number.POSITIVE_INFINITY), (answers) => {
-      this.#use(answers);
-      this.#options.logger.warn(
-        { evicted, session: this.#session },
-        "the cluster has evicted this client's session; the client continues in a new session",
-      );
-    });
-  }
-
-  /**
-   * Checks that an idle session is still open, because operations sent into an evicted session end in doubt. If the
-   * replicas do not answer in time, the client keeps the session.
-   */
-  #confirm(): void {
-    this.#wait(this.#ask(this.#session, this.#options.timeouts.retransmitMs), (answers) => {
-      if (isEvicted(answers, this.#membership.quorums)) this.#use(answers);
-    });
-  }
-
-  #use(answers: readonly SessionAnswer[]): void {
-    this.#session = chooseSession(answers, this.#membership.quorums, randomPart());
-    this.#ids = new SessionIds();
-  }
-
-  #wait(asked: Promise<readonly SessionAnswer[]>, then: (answers: readonly SessionAnswer[]) => void): void {
-    this.#asking = true;
-    asked
-      .then(then)
-      .catch((error: unknown) =>
-        this.#options.logger.debug({ error: String(error) }, "the replicas did not report their progress"),
-      )
-      .finally(() => {
-        this.#asking = false;
-        this.#lastUseMs = this.#options.timers.now();
-        this.#timing.flushSoon();
-      });
-  }
-
-  #flush(): void {
-    if (this.#asking || this.#signing !== undefined || this.#closed !== undefined) return;
-    if (this.#outbox.operations === 0 && this.#deferred.isEmpty) return;
-    if (this.#deferred.isCollecting) {
-      if (this.#dispatcher.size > 0) return;
-      this.#deferred.release();
-    }
-    if (
-      this.#dispatcher.size === 0 &&
-      this.#options.timers.now() - this.#lastUseMs > this.#options.timeouts.sessionIdleMs
-    )
-      return this.#confirm();
-    this.#sendBundles();
-  }
-
-  #sendBundles(): void {
-    const { parameters } = this.#membership.cluster;
-    const { bundlesInFlight, outstanding } = this.#options.limits;
-    while (this.#dispatcher.size < bundlesInFlight && this.#signing === undefined) {
-      // A later FIFO bundle would pass the priority request in its line, and be refused again and again.
-      if (this.#options.fifo && this.#dispatcher.flights[0]?.bundle.claimsTurn === true) return;
-      const limits = {
-        operationsMax: Math.min(parameters.bundleOperationsMax, outstanding - this.#ids.outstanding),
-        bytesMax: bundleBytesFor(this.#options.key, parameters) - BUNDLE_OVERHEAD_BYTES,
-        bytesOf: operationBytes,
-      };
-      const mayHold = this.#dispatcher.size > 0 && this.#deferred.isEmpty;
-      if (mayHold && this.#timing.holds(this.#outbox, limits)) return;
-      const submissions = this.#deferred.take(limits) ?? this.#takeQueued(limits);
-      if (submissions.length === 0) return;
-      this.#timing.endHold();
-      this.#signAndSend(submissions);
-    }
-  }
-
-  /**
-   * In a long queue, operations that would time out before their answer leave only while the client is otherwise idle.
-   * An overloaded client would else send nothing but those, and the cluster would work for nobody.
-   */
-  #takeQueued(limits: PackLimits): readonly Submission[] {
-    const isLong = this.#outbox.operations > this.#membership.cluster.parameters.bundleOperationsMax;
-    if (this.#options.fifo || !isLong) return this.#outbox.take(limits);
-    const timely = this.#outbox.take(limits, this.#dispatcher.answerMs);
-    return timely.length > 0 || this.#dispatcher.size > 0 ? timely : this.#outbox.take(limits);
-  }
-
-  /** Signing can fail, because the key may live outside this process. That uses no request id. */
-  #signAndSend(submissions: readonly Submission[]): void {
-    const { key, fifo, timers, timeouts } = this.#options;
-    const { signal } = this.#signerWait;
-    const { cluster } = this.#membership;
-    const { clockLagMs, size } = this.#dispatcher;
-    const operations = submissions.map(({ operation, startedMs }) =>
-      withDate(cluster, operation, startedMs + clockLagMs),
-    );
-    // Only the first bundle after a deferral may ask for priority. It acknowledges all earlier ones, so nothing can
-    // hold it back.
-    const claimsTurn = size === 0 && needsPriority(cluster, submissions[0]?.deferrals ?? 0);
-    const session = this.#session;
-    const { next: ridFirst, ackLow } = this.#ids;
-    const make = (ready: SigningKey): Bundle =>
-      this.#membership.codec.makeBundle({ session, ridFirst, ackLow, fifo, claimsTurn, operations, key: ready });
-    const fail = (error: unknown): void => {
-      for (const submission of submissions) submission.reject(error);
-    };
-    const send = (bundle: Bundle): void => {
-      if (signal.aborted) return fail(signal.reason);
-      // The session was evicted meanwhile, so the operations are signed again for the next one.
-      if (bundle.session !== this.#session) return this.#deferred.add(bundle.ridFirst, submissions);
-      this.#ids.take(submissions.length);
-      this.#dispatcher.send(bundle, submissions);
-    };
-    let signed: Bundle | Promise<Bundle>;
+  /** Checks that an idle session is still open. If the replicas do not answer in time, the client keeps it. */
+  async #confirm(session: number): Promise<number> {
+    const { membership, options } = this.#parts;
     try {
-      signed = withSignature(key, make, { timers, timeouts, signal });
+      const answers = await this.#ask(session, options.timeouts.retransmitMs);
+      return isEvicted(answers, membership.quorums)
+        ? chooseSession(answers, membership.quorums, randomPart())
+        : session;
     } catch (error) {
-      return fail(error);
+      options.logger.debug({ error: String(error) }, "the replicas did not report their progress");
+      return session;
     }
-    if (!(signed instanceof Promise)) return send(signed);
-    this.#signing = submissions;
-    void signed.then(send, fail).finally(() => {
-      this.#signing = undefined;
-      this.#signerWait = new AbortController();
-      this.#timing.flushSoon();
-    });
   }
 
   #timeoutError(submission: Submission, timeoutMs: number): NarsesError {
-    const { connected } = this.#links;
-    const flight = this.#dispatcher.flights.find((candidate) => candidate.submissions.includes(submission));
+    const { connected } = this.#parts.links;
+    const { courier, signing } = this.#bundler;
+    const flight = courier.flights.find((candidate) => candidate.submissions.includes(submission));
     if (flight !== undefined)
-      return answerMissing(flight, submission, { timeoutMs, needed: this.#membership.replyQuorum, connected });
-    if (this.#signing !== undefined) {
+      return answerMissing(flight, submission, { timeoutMs, needed: this.#parts.membership.replyQuorum, connected });
+    if (signing !== undefined) {
       // The bundle still leaves if another of its callers keeps waiting.
-      const sent = this.#signing.includes(submission) && this.#signing.length > 1;
+      const sent = signing.includes(submission) && signing.length > 1;
       const outcome = sent ? "may still execute" : "was not sent";
       const problem = `the client was waiting for its signer after ${timeoutMs} ms; the operation ${outcome}`;
       return new NarsesError("TIMEOUT", problem, { timeoutMs, sent, connected });
     }
     const text =
       `the operation was not sent${submission.deferrals > 0 ? " again" : ""} within ${timeoutMs} ms, and will not execute: ` +
-      `${this.#dispatcher.size} bundles are in flight and unanswered; connected replicas: ${listed(connected)}`;
+      `${courier.size} bundles are in flight and unanswered; connected replicas: ${listed(connected)}`;
     return new NarsesError("TIMEOUT", text, { timeoutMs, sent: false, connected });
   }
 }

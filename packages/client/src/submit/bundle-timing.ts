@@ -2,7 +2,7 @@
  * Decides when queued operations leave. Every replica checks a signature for each bundle, so a few large bundles cost
  * less than many small ones.
  */
-import type { Timers } from "../support/timers.ts";
+import { afterTurn, type Timers } from "../support/timers.ts";
 import type { Outbox, PackLimits } from "./outbox.ts";
 
 /** The longest time that a small bundle is held back. Without a bound, a distant client would lose a round trip. */
@@ -29,8 +29,7 @@ export class BundleTiming {
       this.#isFlushPlanned = false;
       this.#flush();
     };
-    if (this.#timers.afterTurn === undefined) queueMicrotask(run);
-    else this.#timers.afterTurn(run);
+    afterTurn(this.#timers, run);
   }
 
   /** Returns whether the queued operations should wait for more. If so, a flush follows within `HOLD_MS_MAX`. */

@@ -1,14 +1,12 @@
 /**
- * Sends each bundle to the presumed primary, and retransmits it to all replicas until enough replies match.
+ * Sends each bundle to the presumed primary, and retransmits it to all replicas until enough of them support an answer.
  *
  * The dispatcher retransmits the same bytes until the bundle is settled or the client is closed, even if every caller
  * has given up. The bundle's request ids must be used, or they would leave a gap in the replicas' session window.
  */
 import {
-  rejection,
   traitsOf,
   verdict,
-  view,
   type Bundle,
   type BundleReceipt,
   type Digest,
@@ -17,11 +15,10 @@ import {
   type Reply,
   type SeqNum,
 } from "@narses/core";
-import { digestPrefix, peekReply } from "@narses/wire";
 import { LatencyEstimate, retransmitDelayMs, seededRandom, sendingMs } from "./backoff.ts";
 import { fitsOneBundle } from "./bundle-size.ts";
 import { OversizedBundles, oversizedError } from "./oversized.ts";
-import { createBlockRegistry, recordCertifiedBlock } from "./block-registry.ts";
+import { recordCertifiedBlock, type BlockRegistry } from "./block-registry.ts";
 import { setBounded } from "../support/bounded.ts";
 import {
   behindRefused,
@@ -36,14 +33,15 @@ import {
 } from "./flight.ts";
 import { beginSpan } from "./flight-span.ts";
 import type { Links } from "../connection/links.ts";
-import type { Membership } from "../cluster/membership.ts";
 import type { ResolvedOptions } from "../options.ts";
 import type { Submission } from "./unit.ts";
-import { refusalOfBundle, checkReply } from "./reply.ts";
+import { refusalOfBundle, checkReply, type CheckedReply } from "./reply.ts";
 import { settleWithResult } from "./result.ts";
-import { createTally, findQuorum, supersedes, type Quorum, type VerifiedOutcomes } from "./tally.ts";
+import { createTally, findQuorum, supersedes, type Counting, type Quorum } from "./tally.ts";
 import { clip } from "../support/text.ts";
-import { presumedPrimary, presumedView, createViewHint, reportView } from "./view-hint.ts";
+import type { Heard, HeardOutcomes } from "./heard-outcomes.ts";
+import type { PresumedPrimary } from "./presumed-primary.ts";
+import type { Subscriptions } from "./subscriptions.ts";
 import { receiptsOf } from "../verify/excerpts.ts";
 import { BackupCopies } from "./backup-copies.ts";
 
@@ -52,12 +50,20 @@ import { BackupCopies } from "./backup-copies.ts";
  */
 export const COMPLETED_BUNDLES_MAX = 1_024;
 
-export interface DispatcherOptions {
-  readonly membership: Membership;
+/** What the dispatchers of one client share. */
+export interface DispatcherParts extends Counting {
   readonly links: Links;
   readonly options: ResolvedOptions;
-  /** Called when a counted reply turns out to have an invalid signature. */
-  readonly onForged: (from: ReplicaId, reason: Rejection) => void;
+  readonly primary: PresumedPrimary;
+  readonly outcomes: HeardOutcomes;
+  readonly blocks: BlockRegistry;
+}
+
+export interface DispatcherOptions extends DispatcherParts {
+  /** Present if the bundles belong to other clients, whose connection the replicas do not know. */
+  readonly subscriptions?: Pick<Subscriptions, "has">;
+  /** Called with what the receipts of a bundle share, before its operations are settled. */
+  readonly onProven?: (bundle: Bundle, proof: Omit<BundleReceipt, "operation">) => void;
   /** Called when a bundle is settled. `evicted` is true if the cluster has evicted its session. */
   readonly onCompleted: (bundle: Bundle, evicted: boolean) => void;
   /** Takes over the operations that a block has deferred. Without it, they fail with NOT_EXECUTED. */
@@ -71,20 +77,14 @@ function proofOf({ accepted, outcomes }: Quorum, bundle: Bundle): Omit<BundleRec
 }
 
 export class Dispatcher {
-  readonly #membership: Membership;
+  readonly #parts: DispatcherOptions;
+  readonly #membership: Counting["membership"];
   readonly #links: Links;
   readonly #options: ResolvedOptions;
-  readonly #onForged: DispatcherOptions["onForged"];
-  readonly #onCompleted: DispatcherOptions["onCompleted"];
-  readonly #onDeferred: DispatcherOptions["onDeferred"];
   readonly #random: () => number;
   readonly #inFlight = new Map<Digest, InFlight>();
-  /** The digest prefixes of settled bundles. The prefix of a bundle is removed when that bundle is sent. */
-  readonly #completed = new Map<number, true>();
-  readonly #verified: VerifiedOutcomes = new Map();
-  readonly #blocks = createBlockRegistry();
+  readonly #completed = new Map<Digest, true>();
   readonly #oversized = new OversizedBundles();
-  readonly #viewHint;
   readonly #latency = new LatencyEstimate();
   readonly #backupCopies: BackupCopies;
   /** The replica that was sent the bundles which have not gone to everybody. */
@@ -92,27 +92,16 @@ export class Dispatcher {
   #retransmissions = 0;
   #clockLagMs = 0;
 
-  constructor({ membership, links, options, onForged, onCompleted, onDeferred }: DispatcherOptions) {
-    this.#membership = membership;
-    this.#links = links;
-    this.#options = options;
-    this.#onForged = onForged;
-    this.#onCompleted = onCompleted;
-    this.#onDeferred = onDeferred;
-    this.#random = seededRandom(options.jitterSeed);
-    this.#viewHint = createViewHint(membership.quorums.n);
-    this.#backupCopies = new BackupCopies(options, {
+  constructor(parts: DispatcherOptions) {
+    this.#parts = parts;
+    this.#membership = parts.membership;
+    this.#links = parts.links;
+    this.#options = parts.options;
+    this.#random = seededRandom(parts.options.jitterSeed);
+    this.#backupCopies = new BackupCopies(parts.options, {
       flights: this.#inFlight,
       copy: (flight) => this.#copyToBackups(flight),
     });
-  }
-
-  get view(): number {
-    return presumedView(this.#viewHint, this.#membership.quorums);
-  }
-
-  get primary(): ReplicaId {
-    return presumedPrimary(this.#viewHint, this.#membership.quorums);
   }
 
   /** The bundles in flight, in the order in which they were sent. */
@@ -138,11 +127,21 @@ export class Dispatcher {
     return this.#retransmissions;
   }
 
-  /**
-   * Sends a bundle. Submission i receives the result of operation i. With `toAll`, the bundle goes to every replica at
-   * once and not only to the presumed primary.
-   */
-  send(bundle: Bundle, submissions: readonly Submission[], { toAll = false }: { readonly toAll?: boolean } = {}): void {
+  /** True while the oldest bundle in flight is a priority request. */
+  get awaitsPriority(): boolean {
+    return this.#inFlight.values().next().value?.bundle.claimsTurn === true;
+  }
+
+  flightOf(bundleDigest: Digest): InFlight | undefined {
+    return this.#inFlight.get(bundleDigest);
+  }
+
+  hasSettled(bundleDigest: Digest): boolean {
+    return this.#completed.has(bundleDigest);
+  }
+
+  /** Sends a bundle. Submission i receives the result of operation i. */
+  send(bundle: Bundle, submissions: readonly Submission[]): void {
     const flight: InFlight = {
       bundle,
       frame: this.#membership.codec.encodeClient({ type: "request", bundle }),
@@ -150,6 +149,7 @@ export class Dispatcher {
       tally: createTally(),
       refusals: new Map(),
       sentAtMs: this.#options.timers.now(),
+      view: this.#parts.primary.view,
       span: beginSpan(this.#options.tracer, bundle, submissions),
       broadcast: false,
       attempt: 0,
@@ -157,21 +157,21 @@ export class Dispatcher {
       heldBack: false,
       retransmittedEarly: false,
     };
-    const primary = this.#followPrimary();
+    const primary = this.followPrimary();
     this.#inFlight.set(bundle.digest, flight);
-    this.#completed.delete(digestPrefix(bundle.digest));
     // A proposal names a large bundle only by its digest, so every replica needs its own copy.
     const large = bundle.bytes.length > this.#membership.cluster.parameters.largeBundleBytes;
     // A priority request must enter the line of every replica now, because the backups time it only at the front.
-    if (toAll || large || bundle.claimsTurn === true || !this.#links.send(primary, flight.frame))
-      this.#broadcast(flight);
+    const isForAll = large || bundle.claimsTurn === true || !this.#parts.primary.isTrusted;
+    if (isForAll || !this.#links.send(primary, flight.frame)) this.#broadcast(flight);
+    else this.#copyToUnsubscribed(flight);
     this.#arm(flight);
     if (!traitsOf(this.#membership.cluster).leaderAnswers) this.#backupCopies.watch(flight);
   }
 
   /** Returns the presumed primary. If it has changed, it is sent the bundles that only its predecessor has. */
-  #followPrimary(): ReplicaId {
-    const { primary } = this;
+  followPrimary(): ReplicaId {
+    const primary = this.#parts.primary.replica;
     if (primary === this.#addressee) return primary;
     this.#addressee = primary;
     for (const { broadcast, frame } of this.#inFlight.values()) if (!broadcast) this.#links.send(primary, frame);
@@ -186,51 +186,57 @@ export class Dispatcher {
     return backups.length * flight.frame.length;
   }
 
-  /** Returns true if the frame is a reply to a settled bundle. Only its view is read, as an untrusted hint. */
-  isLate(from: ReplicaId, frame: Uint8Array): boolean {
-    const peeked = peekReply(frame);
-    if (peeked === undefined || !this.#completed.has(peeked.prefix) || !Number.isSafeInteger(peeked.view)) return false;
-    reportView(this.#viewHint, from, view(peeked.view));
-    return true;
+  #copyToUnsubscribed(flight: InFlight): void {
+    const { subscriptions } = this.#parts;
+    if (subscriptions === undefined) return;
+    const backups = this.#links.connected.filter((replica) => replica !== this.#addressee);
+    const unsubscribed = backups.filter((replica) => !subscriptions.has(replica));
+    for (const replica of unsubscribed) this.#links.send(replica, flight.frame);
+    flight.broadcast = unsubscribed.length === backups.length;
   }
 
   /**
-   * Counts a reply. Returns the reason if the reply is rejected, and undefined if it is valid or merely late.
+   * Counts a reply to a bundle in flight. Returns the reason if the reply is rejected.
    * @throws InvariantViolation if certified answers contradict each other.
    */
-  onReply(from: ReplicaId, reply: Reply): Rejection | undefined {
+  onReply(from: ReplicaId, reply: Reply, heard: Heard): Rejection | undefined {
     const flight = this.#inFlight.get(reply.bundleDigest);
-    if (flight === undefined) {
-      if (!this.#completed.has(digestPrefix(reply.bundleDigest)))
-        return rejection(
-          "UNSOLICITED",
-          `reply for bundle ${reply.bundleDigest}, which this client did not send or which was answered long ago`,
-        );
-      reportView(this.#viewHint, from, reply.view);
-      return undefined;
-    }
+    if (flight === undefined || flight.tally.excluded.has(from)) return undefined;
     const { tally, bundle } = flight;
-    if (tally.excluded.has(from)) return undefined;
-    const checked = checkReply(from, reply, { bundle, membership: this.#membership }, tally.votes.values());
+    const checked = checkReply(reply, { bundle, membership: this.#membership }, tally.votes.values());
     if (!checked.ok) {
       if (verdict(checked.rejection) === "misbehaviour") tally.excluded.add(from);
       return checked.rejection;
     }
-    reportView(this.#viewHint, from, reply.view);
     if (!supersedes(checked.value, tally.votes.get(from))) return undefined;
-    tally.votes.set(from, checked.value);
-    this.#count(flight, checked.value.replyKey);
+    const vote = { ...checked.value, heard };
+    tally.votes.set(from, vote);
+    if (this.#count(flight, vote)) return undefined;
+    heard.proven.add(bundle.digest);
+    // The outcomes of the backups cannot support this answer, and they do not know who waits for their replies.
+    const { subscriptions } = this.#parts;
+    if (subscriptions === undefined || flight.broadcast) return undefined;
+    if (!vote.isExecution || (heard.attestedLeaves === undefined && subscriptions.has(from))) {
+      tally.votes.clear();
+      this.#broadcast(flight);
+    }
     return undefined;
+  }
+
+  /**
+   * Counts the votes for a bundle again, because a further replica has reported its block.
+   * @throws InvariantViolation if certified answers contradict each other.
+   */
+  countAgain(bundleDigest: Digest): void {
+    const flight = this.#inFlight.get(bundleDigest);
+    if (flight === undefined) return;
+    for (const vote of flight.tally.votes.values()) if (this.#count(flight, vote)) return;
   }
 
   /** Counts a replica's report that its state includes the bundle. After a state transfer it has no block to show. */
   onExecuted(from: ReplicaId, bundleDigest: Digest, seq: SeqNum, leafIndex: number): void {
-    const flight = this.#inFlight.get(bundleDigest);
-    if (flight === undefined) return;
-    flight.tally.executed.set(from, { seq, leafIndex });
-    for (const replyKey of new Set([...flight.tally.votes.values()].map((vote) => vote.replyKey))) {
-      if (this.#inFlight.has(bundleDigest)) this.#count(flight, replyKey);
-    }
+    this.#inFlight.get(bundleDigest)?.tally.executed.set(from, { seq, leafIndex });
+    this.countAgain(bundleDigest);
   }
 
   onRefused(from: ReplicaId, bundleDigest: Digest, code: string, detail: string): void {
@@ -238,7 +244,11 @@ export class Dispatcher {
     if (flight === undefined) return;
     flight.refusals.set(from, { code: clip(code), detail: clip(detail) });
     const final = finalRefusal(flight, this.#membership.quorums.weak);
-    if (final === undefined) return;
+    if (final === undefined) {
+      // A refusal counts only once f + 1 replicas have given it.
+      if (this.#parts.subscriptions !== undefined && !flight.broadcast) this.#copyToBackups(flight);
+      return;
+    }
     const reason = refusedForGood(flight, final);
     for (const submission of flight.submissions) submission.reject(reason);
     flight.span?.end({ error: final });
@@ -275,7 +285,7 @@ export class Dispatcher {
    * they relay the bundles and start their timers.
    */
   onDisconnected(replica: ReplicaId): void {
-    if (replica !== this.primary && replica !== this.#addressee) return;
+    if (replica !== this.#parts.primary.replica && replica !== this.#addressee) return;
     const { leaderAnswers } = traitsOf(this.#membership.cluster);
     for (const flight of this.#inFlight.values()) if (leaderAnswers || !flight.broadcast) this.#retransmit(flight);
   }
@@ -296,9 +306,11 @@ export class Dispatcher {
     this.#backupCopies.stop();
   }
 
-  #count(flight: InFlight, replyKey: string): void {
-    const quorum = findQuorum(flight.tally, replyKey, this.#membership, this.#verified, this.#onForged);
+  /** Returns whether the vote has enough supporters, and so was accepted. */
+  #count(flight: InFlight, vote: CheckedReply): boolean {
+    const quorum = findQuorum(flight.tally, vote, this.#parts);
     if (quorum !== undefined) this.#accept(flight, quorum);
+    return quorum !== undefined;
   }
 
   #broadcast(flight: InFlight): void {
@@ -330,7 +342,10 @@ export class Dispatcher {
     const { reply } = quorum.accepted;
     const { header, leafCount, results } = reply;
     const block = reply.outcome.body.block;
-    recordCertifiedBlock(this.#blocks, header, block);
+    const { blocks, outcomes, primary, onDeferred, onProven } = this.#parts;
+    recordCertifiedBlock(blocks, header, block);
+    const certifiedAtMs = outcomes.allOf(block)[this.#membership.replyQuorum - 1]?.atMs;
+    if (certifiedAtMs !== undefined) primary.judge(flight, certifiedAtMs);
     if (flight.bundle.claimsTurn !== true) this.#latency.answered(this.#options.timers.now() - flight.sentAtMs);
     this.#backupCopies.answered(leafCount);
     this.#clockLagMs = Math.max(0, header.timestampMs - this.#options.timers.now());
@@ -346,11 +361,13 @@ export class Dispatcher {
     this.#complete(flight, refusal);
     // Deferred operations are always the last ones of their bundle.
     let answered = results.length;
-    if (this.#onDeferred !== undefined) {
+    if (onDeferred !== undefined) {
       while (refusalOfBundle(results[answered - 1]) === WORK_DEFERRED) answered--;
-      if (answered < results.length) this.#onDeferred(flight.bundle, flight.submissions.slice(answered));
+      if (answered < results.length) onDeferred(flight.bundle, flight.submissions.slice(answered));
     }
-    const receiptOf = receiptsOf(proofOf(quorum, flight.bundle), quorum.accepted.tree);
+    const proof = proofOf(quorum, flight.bundle);
+    onProven?.(flight.bundle, proof);
+    const receiptOf = receiptsOf(proof, quorum.accepted.tree);
     for (const [operation, submission] of flight.submissions.slice(0, answered).entries()) {
       const bytes = results[operation];
       if (bytes === undefined) return; // Unreachable, because `checkReply` requires one result per operation.
@@ -405,12 +422,12 @@ export class Dispatcher {
 
   #forget(flight: InFlight, evicted: boolean): void {
     this.#stopSending(flight);
-    this.#onCompleted(flight.bundle, evicted);
+    this.#parts.onCompleted(flight.bundle, evicted);
     this.#releaseOversized();
   }
 
   #releaseOversized(): void {
-    for (const { bundle } of this.#oversized.release(this.#inFlight)) this.#onCompleted(bundle, false);
+    for (const { bundle } of this.#oversized.release(this.#inFlight)) this.#parts.onCompleted(bundle, false);
   }
 
   #stopSending({ bundle, timer, span }: InFlight): void {
@@ -418,6 +435,6 @@ export class Dispatcher {
     this.#options.timers.clear(timer);
     this.#inFlight.delete(bundle.digest);
     this.#backupCopies.settled(bundle.digest);
-    setBounded(this.#completed, digestPrefix(bundle.digest), true, COMPLETED_BUNDLES_MAX);
+    setBounded(this.#completed, bundle.digest, true, COMPLETED_BUNDLES_MAX);
   }
 }

@@ -1,5 +1,5 @@
 /** Defines the state of a bundle that is sent and unanswered, and the errors with which it can end. */
-import { NarsesError, type Bundle, type ReplicaId } from "@narses/core";
+import { NarsesError, type Bundle, type ReplicaId, type View } from "@narses/core";
 import type { FlightSpan } from "./flight-span.ts";
 import type { Tally } from "./tally.ts";
 import { listed } from "../support/text.ts";
@@ -18,6 +18,8 @@ export interface InFlight {
   /** The last refusal from each replica. A timeout error reports them. */
   readonly refusals: Map<ReplicaId, Refusal>;
   readonly sentAtMs: number;
+  /** The view that the client presumed when it sent the bundle. */
+  readonly view: View;
   readonly span: FlightSpan | undefined;
   /** True once the bundle has gone to all connected replicas and not only to the primary. */
   broadcast: boolean;

@@ -1,62 +1,88 @@
 /**
  * Forwards bundles that another client signed, for example as a gateway for keys that never leave a browser. This
- * client checks the replies as it does for its own bundles, and the signer verifies the receipts. Neither has to trust
+ * client checks the answers as it does for its own bundles, and the signer verifies the receipts. Neither has to trust
  * the other.
  */
-import {
-  NarsesError,
-  type Bundle,
-  type Digest,
-  type Rejection,
-  type ReplicaId,
-  type Reply,
-  type SeqNum,
-} from "@narses/core";
-import { Dispatcher } from "./dispatcher.ts";
+import { NarsesError, type Bundle, type BundleReceipt, type Digest, type ReplicaId } from "@narses/core";
+import { Dispatcher, type DispatcherParts } from "./dispatcher.ts";
 import { answerMissing } from "./flight.ts";
 import { checkClientSignature, describe } from "../verify/invalid.ts";
-import type { Links } from "../connection/links.ts";
-import type { Membership } from "../cluster/membership.ts";
-import { checkTimeoutMs, type ResolvedOptions } from "../options.ts";
+import { checkTimeoutMs } from "../options.ts";
+import { afterTurn } from "../support/timers.ts";
+import { Subscriptions, type SubscriptionsParts } from "./subscriptions.ts";
 import { Unit, type Submission, type Submitted } from "./unit.ts";
 import type { SubmitOptions } from "./submit-options.ts";
 
-export interface ForwardingOptions {
-  readonly membership: Membership;
-  readonly links: Links;
-  readonly options: ResolvedOptions;
-  readonly onForged: (from: ReplicaId, reason: Rejection) => void;
+export interface Forwarded {
+  readonly outcomes: readonly PromiseSettledResult<Submitted>[];
+  /** Shows all operations of the bundle, so it is only for their signer. It is absent if no block has answered. */
+  readonly receipt: BundleReceipt | undefined;
 }
 
-type Settled = readonly PromiseSettledResult<Submitted>[];
+interface Carried {
+  readonly bundle: Bundle;
+  readonly unit: Unit;
+  receipt?: BundleReceipt;
+}
 
 export class Forwarding {
-  readonly #options: ForwardingOptions;
-  readonly #dispatcher: Dispatcher;
-  /** The bundles in flight, by digest. A repeated bundle shares the pending answer. */
-  readonly #units = new Map<Digest, Promise<Settled>>();
+  readonly dispatcher: Dispatcher;
+  readonly #parts: DispatcherParts;
+  readonly #subscriptions: Subscriptions;
+  /** The unanswered bundles, by digest. A repeated bundle shares the pending answer. */
+  readonly #carried = new Map<Digest, Carried>();
+  /** The bundles of this turn of the event loop. They leave together, and so share one write to the socket. */
+  readonly #leaving: Carried[] = [];
   #closed: Error | undefined;
 
-  constructor(options: ForwardingOptions) {
-    this.#options = options;
-    this.#dispatcher = new Dispatcher({ ...options, onCompleted: () => undefined });
+  constructor(parts: DispatcherParts, call: SubscriptionsParts["call"]) {
+    const { links, options, primary } = parts;
+    this.#parts = parts;
+    const onView: SubscriptionsParts["onView"] = (from, view) => primary.report(from, view);
+    this.#subscriptions = new Subscriptions({ links, timers: options.timers, call, onView });
+    this.dispatcher = new Dispatcher({
+      ...parts,
+      subscriptions: this.#subscriptions,
+      onCompleted: () => undefined,
+      onProven: ({ digest }, proof) => {
+        const carried = this.#carried.get(digest);
+        if (carried !== undefined) carried.receipt = { ...proof, operation: 0 };
+      },
+    });
   }
 
-  /** Sends the bundle to every replica at once, because a replica replies only to a connection that sent it. */
-  async carry(bytes: Uint8Array, { signal, timeoutMs: wanted }: SubmitOptions): Promise<Settled> {
-    const { timers, timeouts, limits } = this.#options.options;
-    const timeoutMs = checkTimeoutMs("timeoutMs", wanted ?? timeouts.operationMs);
+  async carry(bytes: Uint8Array, { signal, timeoutMs: wanted }: SubmitOptions): Promise<Forwarded> {
+    const timeoutMs = checkTimeoutMs("timeoutMs", wanted ?? this.#parts.options.timeouts.operationMs);
     signal?.throwIfAborted();
     if (this.#closed !== undefined) throw this.#closed;
     const bundle = this.#read(bytes);
-    const same = this.#units.get(bundle.digest);
-    if (same !== undefined) return same;
-    if (this.#units.size >= limits.calls) {
-      throw new NarsesError(
-        "OVERLOADED",
-        `${limits.calls} forwarded bundles are still unanswered; send this one again later`,
-        { max: limits.calls },
-      );
+    const same = this.#carried.get(bundle.digest);
+    if (same !== undefined) return { outcomes: await same.unit.settled, receipt: same.receipt };
+    const carried = this.#take(bundle, timeoutMs, signal);
+    const outcomes = await carried.unit.settled;
+    this.#carried.delete(bundle.digest);
+    // The signer can send the bundle again, so the forwarder need not make sure that its request ids are used.
+    this.dispatcher.abandon(bundle.digest);
+    return { outcomes, receipt: carried.receipt };
+  }
+
+  onDisconnected(replica: ReplicaId): void {
+    this.#subscriptions.onDisconnected(replica);
+    this.dispatcher.onDisconnected(replica);
+  }
+
+  close(reason: Error): void {
+    this.#closed ??= reason;
+    for (const { unit } of this.#leaving.splice(0))
+      for (const submission of unit.submissions) submission.reject(reason);
+    this.dispatcher.close(reason);
+  }
+
+  #take(bundle: Bundle, timeoutMs: number, signal: AbortSignal | undefined): Carried {
+    const { timers, limits } = this.#parts.options;
+    if (this.#carried.size >= limits.calls) {
+      const message = `${limits.calls} forwarded bundles are still unanswered; send this one again later`;
+      throw new NarsesError("OVERLOADED", message, { max: limits.calls });
     }
     const unit = new Unit({
       operations: bundle.operations,
@@ -66,53 +92,22 @@ export class Forwarding {
       timeoutError: (submission) => this.#timeoutError(bundle, submission, timeoutMs),
       onGivenUp: () => undefined,
     });
-    // The signer can send the bundle again, so the forwarder need not make sure that its request ids are used.
-    const settled = unit.settled.finally(() => {
-      this.#units.delete(bundle.digest);
-      return this.#dispatcher.abandon(bundle.digest);
-    });
-    this.#units.set(bundle.digest, settled);
-    this.#dispatcher.send(bundle, unit.submissions, { toAll: true });
-    return settled;
+    const carried = { bundle, unit };
+    this.#carried.set(bundle.digest, carried);
+    if (this.#leaving.push(carried) === 1) afterTurn(timers, () => this.#send());
+    return carried;
   }
 
-  isLate(from: ReplicaId, frame: Uint8Array): boolean {
-    return this.#dispatcher.isLate(from, frame);
-  }
-
-  /** Returns whether this bundle is being forwarded. */
-  knows(bundleDigest: Digest): boolean {
-    return this.#units.has(bundleDigest);
-  }
-
-  onReply(from: ReplicaId, reply: Reply): Rejection | undefined {
-    return this.#dispatcher.onReply(from, reply);
-  }
-
-  onExecuted(from: ReplicaId, bundleDigest: Digest, seq: SeqNum, leafIndex: number): void {
-    this.#dispatcher.onExecuted(from, bundleDigest, seq, leafIndex);
-  }
-
-  onRefused(from: ReplicaId, bundleDigest: Digest, code: string, detail: string): void {
-    this.#dispatcher.onRefused(from, bundleDigest, code, detail);
-  }
-
-  onConnected(replica: ReplicaId): void {
-    this.#dispatcher.onConnected(replica);
-  }
-
-  onEpoch(): void {
-    this.#dispatcher.onEpoch();
-  }
-
-  close(reason: Error): void {
-    this.#closed ??= reason;
-    this.#dispatcher.close(reason);
+  #send(): void {
+    if (this.#closed !== undefined) return;
+    this.#subscriptions.renew();
+    for (const { bundle, unit } of this.#leaving.splice(0))
+      if (unit.submissions.some(({ settled }) => !settled)) this.dispatcher.send(bundle, unit.submissions);
   }
 
   /** Decodes the bundle and checks its signature, so that an invalid bundle is never sent. */
   #read(bytes: Uint8Array): Bundle {
-    const { membership } = this.#options;
+    const { membership } = this.#parts;
     const decoded = membership.codec.decodeBundle(bytes);
     if (!decoded.ok)
       throw new NarsesError(
@@ -124,8 +119,8 @@ export class Forwarding {
   }
 
   #timeoutError(bundle: Bundle, submission: Submission, timeoutMs: number): Error {
-    const { links, membership } = this.#options;
-    const flight = this.#dispatcher.flights.find((candidate) => candidate.bundle.digest === bundle.digest);
+    const { links, membership } = this.#parts;
+    const flight = this.dispatcher.flightOf(bundle.digest);
     if (flight !== undefined)
       return answerMissing(flight, submission, {
         timeoutMs,

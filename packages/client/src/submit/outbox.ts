@@ -12,6 +12,8 @@ export interface PackLimits {
   readonly operationsMax: number;
   /** The maximum sum of `bytesOf` over the operations of a bundle. */
   readonly bytesMax: number;
+  /** A bundle takes a further unit only within this sum. */
+  readonly sharedBytesMax: number;
   readonly bytesOf: (operation: Operation) => number;
 }
 
@@ -55,7 +57,8 @@ export class Outbox {
       if (answerMs !== undefined && unit.isTooLate(answerMs)) continue;
       const submissions = alive(unit);
       for (const { operation } of submissions) bytes += limits.bytesOf(operation);
-      if (taken.length + submissions.length > limits.operationsMax || bytes > limits.bytesMax) break;
+      const bytesMax = taken.length === 0 ? limits.bytesMax : limits.sharedBytesMax;
+      if (taken.length + submissions.length > limits.operationsMax || bytes > bytesMax) break;
       this.#units.delete(unit);
       for (const { operation } of submissions) this.#count(operation, -1);
       taken.push(...submissions);

@@ -8,7 +8,6 @@ import {
   type Bundle,
   type Digest,
   type RejectionCode,
-  type ReplicaId,
   type Reply,
 } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
@@ -16,6 +15,7 @@ import {
   decodeResult,
   blockHash,
   encodedResultLeaf,
+  isNotExecuted,
   itemised,
   resultLeaf,
   type Decoded,
@@ -34,6 +34,8 @@ import { isItemised } from "../verify/excerpts.ts";
 export interface CheckedReply {
   readonly reply: Reply;
   readonly replyKey: string;
+  /** True if no result is a refusal of the framework. Only one block can execute a bundle in that way. */
+  readonly isExecution: boolean;
   /** The tree over the bundle's operations, unless the bundle has a plain leaf. */
   readonly tree?: OperationTree | undefined;
 }
@@ -76,21 +78,16 @@ const sameResults = (a: Reply, b: Reply): boolean =>
     : sameBytes(a.results, b.results);
 
 /**
- * Returns the reply with its `replyKey`, or the reason why no correct replica would send this reply. `from` is the
- * authenticated sender. `checked` holds valid replies to the same bundle, so that an identical reply needs no second
- * Merkle check.
+ * Returns the reply with its `replyKey`, or the reason why no correct replica would send this reply. `checked`
+ * holds valid replies to the same bundle, so that an identical reply needs no second Merkle check.
  */
 export function checkReply(
-  from: ReplicaId,
   reply: Reply,
   { bundle, membership }: { readonly bundle: Bundle; readonly membership: Membership },
   checked: Iterable<CheckedReply>,
 ): Decoded<CheckedReply> {
   const { header, resultsBytes, leafIndex, leafCount } = reply;
   const outcome = reply.outcome.body;
-  if (outcome.sender !== from) return bad("SENDER_MISMATCH", `outcome of replica ${outcome.sender}`);
-  if (reply.client !== bundle.client) return bad("SENDER_MISMATCH", `reply for client ${reply.client}`);
-  if (reply.bundleDigest !== bundle.digest) return bad("UNSOLICITED", `reply for bundle ${reply.bundleDigest}`);
   if (header.seq !== outcome.seq)
     return bad("CERTIFICATE_INVALID", `header of slot ${header.seq}, outcome of slot ${outcome.seq}`);
   const block = hashOf(header);
@@ -109,7 +106,8 @@ export function checkReply(
   if (!merkleVerify(leaf, leafIndex, leafCount, reply.path, fromHex(header.resultRoot))) {
     return bad("CERTIFICATE_INVALID", `results do not lead to the result root of block ${header.seq}`);
   }
-  return { ok: true, value: { reply, replyKey: `${block} ${leafIndex} ${toHex(leaf)}`, tree } };
+  const isExecution = !results.some(isNotExecuted);
+  return { ok: true, value: { reply, replyKey: `${block} ${leafIndex} ${toHex(leaf)}`, isExecution, tree } };
 }
 
 /**
@@ -117,6 +115,6 @@ export function checkReply(
  * first result is enough to detect them.
  */
 export function refusalOfBundle(bytes: Uint8Array | undefined): string | undefined {
-  const decoded = bytes === undefined ? undefined : decodeResult(bytes);
+  const decoded = bytes !== undefined && isNotExecuted(bytes) ? decodeResult(bytes) : undefined;
   return decoded?.ok === true && decoded.value.status === "not-executed" ? decoded.value.code : undefined;
 }

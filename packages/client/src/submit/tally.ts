@@ -1,47 +1,31 @@
 /**
- * Counts the replies to one bundle. Signatures are expensive, so they are checked only when enough replies match. The
- * client then verifies the f + 1 signatures that go into the receipt. A replica signs once per block, so a verified
- * signature is cached for the other bundles of that block. Further replies need no signature check, because the
- * connection authenticates their sender.
+ * Counts the replicas that support an answer to one bundle. A replica supports it with a matching reply. If the answer
+ * is an execution, it also supports it by attesting the block, because it would have sent the same reply.
+ *
+ * Signatures are expensive, so only the f + 1 that go into the receipt are checked, once for each block. Further
+ * supporters need no check, because the connection authenticates them.
  */
-import {
-  ownBytes,
-  rejection,
-  type Outcome,
-  type Rejection,
-  type ReplicaId,
-  type SeqNum,
-  type Signed,
-} from "@narses/core";
-import { setBounded } from "../support/bounded.ts";
+import { rejection, type Outcome, type Rejection, type ReplicaId, type SeqNum, type Signed } from "@narses/core";
+import { isNotExecuted } from "@narses/wire";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
+import type { Heard, HeardOutcomes } from "./heard-outcomes.ts";
 import { refusalOfBundle, type CheckedReply } from "./reply.ts";
 
-/** The maximum number of verified outcomes that the client caches. The oldest is dropped first. */
-export const VERIFIED_OUTCOMES_MAX = 4_096;
-
-/** The outcomes with a valid signature, by epoch, replica and block. A receipt must not mix epochs. */
-export type VerifiedOutcomes = Map<string, Signed<Outcome>>;
-
-const outcomeKey = (replica: ReplicaId, { epoch, block }: Outcome): string => `${epoch} ${replica} ${block}`;
+export interface Vote extends CheckedReply {
+  readonly heard: Heard;
+}
 
 export interface Tally {
   /** The preferred valid reply from each replica. See {@link supersedes}. */
-  readonly votes: Map<ReplicaId, CheckedReply>;
+  readonly votes: Map<ReplicaId, Vote>;
   /** The position of the bundle as last reported by each replica that lacks the block because of a state transfer. */
   readonly executed: Map<ReplicaId, { readonly seq: SeqNum; readonly leafIndex: number }>;
   /** The replicas that misbehaved in a reply to this bundle. Their further replies to it are ignored. */
   readonly excluded: Set<ReplicaId>;
 }
 
-/** The first byte of an encoded result that means "not executed" (see `encodeResult`). */
-const NOT_EXECUTED_STATUS = 3;
-
-function refusals({ reply }: CheckedReply): number {
-  let count = 0;
-  for (const result of reply.results) if (result[0] === NOT_EXECUTED_STATUS) count++;
-  return count;
-}
+const refusals = ({ reply, isExecution }: CheckedReply): number =>
+  isExecution ? 0 : reply.results.filter(isNotExecuted).length;
 
 /** These refusals use no request id, so a later block can give another answer, and replicas then repeat only that one. */
 const PASSING: readonly unknown[] = ["OUT_OF_ORDER", "OUT_OF_WINDOW", "SESSION_UNKNOWN", "SESSION_FULL"];
@@ -65,8 +49,8 @@ export function supersedes(newer: CheckedReply, held: CheckedReply | undefined):
 export const createTally = (): Tally => ({ votes: new Map(), executed: new Map(), excluded: new Set() });
 
 /**
- * A set of enough matching replies: a quorum with fast reads, and otherwise f + 1. At least f + 1 of them have valid
- * signatures, so the results come from a correct replica.
+ * An answer with enough supporters: a quorum with fast reads, and otherwise f + 1. At least f + 1 of them have valid
+ * signatures, so a correct replica has these results.
  */
 export interface Quorum {
   readonly accepted: CheckedReply;
@@ -74,72 +58,55 @@ export interface Quorum {
   readonly outcomes: readonly Signed<Outcome>[];
 }
 
-/**
- * Looks for enough votes with `replyKey`. A vote with an invalid signature is removed, and its sender is excluded and
- * reported to `onForged`.
- */
-export function findQuorum(
-  tally: Tally,
-  replyKey: string,
-  membership: Membership,
-  verified: VerifiedOutcomes,
-  onForged: (from: ReplicaId, reason: Rejection) => void,
-): Quorum | undefined {
-  const { weak } = membership.quorums;
-  // Most replies do not complete an answer, so the votes are counted first.
+export interface Counting {
+  readonly membership: Membership;
+  readonly outcomes: Pick<HeardOutcomes, "of">;
+  /** Called when a counted outcome turns out to be invalid. */
+  readonly onForged: (from: ReplicaId, reason: Rejection) => void;
+}
+
+function supportOf(from: ReplicaId, tally: Tally, vote: CheckedReply, { outcomes }: Counting): Heard | undefined {
+  if (tally.excluded.has(from)) return undefined;
+  const own = tally.votes.get(from);
+  if (own?.replyKey === vote.replyKey) return own.heard;
+  const heard = vote.isExecution ? outcomes.of(from, vote.reply.outcome.body.block) : undefined;
+  return heard?.attestedLeaves === vote.reply.leafCount ? heard : undefined;
+}
+
+/** Counts the replicas that sent nothing else, but reported the bundle as executed at the position of this vote. */
+function confirmations(tally: Tally, { reply }: CheckedReply, supporters: readonly Heard[]): number {
+  const isNew = (id: ReplicaId): boolean =>
+    !tally.votes.has(id) && !tally.excluded.has(id) && supporters.every(({ outcome }) => outcome.body.sender !== id);
   let count = 0;
-  for (const vote of tally.votes.values()) if (vote.replyKey === replyKey) count++;
-  if (
-    count < weak ||
-    (count < membership.replyQuorum && count + confirmations(tally, replyKey) < membership.replyQuorum)
-  )
-    return undefined;
-  const outcomes: Signed<Outcome>[] = [];
-  for (let from = 0 as ReplicaId; outcomes.length < weak; from++) {
-    const vote = tally.votes.get(from);
-    if (vote?.replyKey !== replyKey) continue;
-    const signed = verifyOutcome(from, vote.reply.outcome, membership, verified);
-    if (signed === undefined) {
-      tally.votes.delete(from);
-      tally.excluded.add(from);
-      onForged(
-        from,
-        rejection("SIGNATURE_INVALID", `outcome of block ${vote.reply.header.seq} is not signed by replica ${from}`),
-      );
-      return findQuorum(tally, replyKey, membership, verified, onForged);
-    }
-    outcomes.push(signed);
-    if (outcomes.length === weak) return { accepted: vote, outcomes };
+  for (const [id, { seq, leafIndex }] of tally.executed)
+    if (isNew(id) && seq === reply.header.seq && leafIndex === reply.leafIndex) count++;
+  return count;
+}
+
+/** A receipt must not mix epochs, and each of its outcomes must name the slot of its block. */
+function isValid({ outcome: { body, bytes } }: Heard, seq: SeqNum, membership: Membership): boolean {
+  const { cluster, codec, keyOf } = membership;
+  return body.epoch === cluster.epoch && body.seq === seq && isSignedBy(codec, keyOf(body.sender), bytes);
+}
+
+/** Looks for enough supporters of a vote. The sender of an invalid outcome is excluded, and its vote is removed. */
+export function findQuorum(tally: Tally, vote: CheckedReply, counting: Counting): Quorum | undefined {
+  const { membership, onForged } = counting;
+  const { weak } = membership.quorums;
+  const supporters: Heard[] = [];
+  for (const from of membership.replicas) {
+    const heard = supportOf(from, tally, vote, counting);
+    if (heard !== undefined) supporters.push(heard);
   }
-  return undefined;
-}
-
-/** Counts the replicas that sent no reply but reported the bundle as executed at the position in `replyKey`. */
-function confirmations({ votes, executed, excluded }: Tally, replyKey: string): number {
-  if (executed.size === 0) return 0;
-  const agreedReply = [...votes.values()].find((vote) => vote.replyKey === replyKey)?.reply;
-  return [...executed].filter(
-    ([id, { seq, leafIndex }]) =>
-      !votes.has(id) && !excluded.has(id) && seq === agreedReply?.header.seq && leafIndex === agreedReply.leafIndex,
-  ).length;
-}
-
-/**
- * Returns the outcome if its signature is valid. If an outcome of this replica and block was verified before, it
- * returns that one instead, so that receipts hold only verified bytes.
- */
-function verifyOutcome(
-  from: ReplicaId,
-  outcome: Signed<Outcome>,
-  membership: Membership,
-  verified: VerifiedOutcomes,
-): Signed<Outcome> | undefined {
-  const key = outcomeKey(from, outcome.body);
-  const known = verified.get(key);
-  if (known !== undefined) return known;
-  if (!isSignedBy(membership.codec, membership.keyOf(from), outcome.bytes)) return undefined;
-  // The outcome is a view of its reply, which can have megabytes.
-  const kept = { body: outcome.body, bytes: ownBytes(outcome.bytes) };
-  setBounded(verified, key, kept, VERIFIED_OUTCOMES_MAX);
-  return kept;
+  const missing = membership.replyQuorum - supporters.length;
+  if (supporters.length < weak || (missing > 0 && confirmations(tally, vote, supporters) < missing)) return undefined;
+  const { seq } = vote.reply.header;
+  const signers = supporters.slice(0, weak);
+  const forged = signers.find((heard) => !(heard.isValid ??= isValid(heard, seq, membership)));
+  if (forged === undefined) return { accepted: vote, outcomes: signers.map(({ outcome }) => outcome) };
+  const { sender } = forged.outcome.body;
+  tally.votes.delete(sender);
+  tally.excluded.add(sender);
+  onForged(sender, rejection("SIGNATURE_INVALID", `outcome of block ${seq} is not signed by replica ${sender}`));
+  return findQuorum(tally, vote, counting);
 }

@@ -46,8 +46,17 @@ export class Submission {
     return this.#unit.startedMs;
   }
 
+  get timeoutMs(): number {
+    return this.#unit.timeoutMs;
+  }
+
   get settled(): boolean {
     return this.#unit.outcomes[this.#index] !== undefined;
+  }
+
+  /** Why the operation was rejected, if it was. */
+  get reason(): unknown {
+    return (this.#unit.outcomes[this.#index] as PromiseRejectedResult | undefined)?.reason;
   }
 
   /** Resolves the operation, unless it is already settled. */
@@ -103,6 +112,10 @@ export class Unit {
     });
     if (timeoutMs !== Number.POSITIVE_INFINITY) this.#timer = timers.set(timeoutMs, () => this.#giveUp(timeoutError));
     this.#ignoreAbort = signal && onAbort(signal, () => this.#giveUp(() => signal.reason));
+  }
+
+  get timeoutMs(): number {
+    return this.#options.timeoutMs;
   }
 
   /** Returns whether most of the timeout has passed, and less is left than an answer takes. */

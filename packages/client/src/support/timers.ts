@@ -26,3 +26,9 @@ export const systemTimers: Timers = {
   clear: (handle) => clearTimeout(handle as ReturnType<typeof setTimeout>),
   ...(immediate !== undefined && { afterTurn: (callback: () => void) => immediate(callback) }),
 };
+
+/** Calls `callback` after the I/O of this turn, or in a microtask if these timers cannot. */
+export function afterTurn(timers: Timers, callback: () => void): void {
+  if (timers.afterTurn === undefined) queueMicrotask(callback);
+  else timers.afterTurn(callback);
+}

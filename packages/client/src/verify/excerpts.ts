@@ -2,10 +2,8 @@
 import {
   assert,
   behavioursOf,
-  toHex,
   type Bundle,
   type BundleReceipt,
-  type Digest,
   type ExcerptReceipt,
   type Receipt,
   type ReceiptHead,
@@ -69,9 +67,6 @@ export function openBundle(whole: BundleReceipt, signers: Membership): OpenedBun
 /** Leaves out the other operations of the bundle, if the block allows that. */
 export const narrowed = (receipt: Receipt, signers: Membership): Receipt =>
   "excerpt" in receipt ? receipt : receiptsOf(receipt, openBundle(receipt, signers).tree)(receipt.operation);
-
-export const bundleDigestOf = (receipt: Receipt): Digest =>
-  "excerpt" in receipt ? receipt.excerpt.bundleDigest : (toHex(hasher.sha256(receipt.bundle)) as Digest);
 
 /** Returns the encoded result of the receipt's own operation. */
 export const resultIn = (receipt: Receipt): Uint8Array =>

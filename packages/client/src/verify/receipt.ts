@@ -85,11 +85,10 @@ interface Content extends Pick<Bundle, "digest" | "publicKey" | "ridFirst"> {
   readonly shown: ReadonlyMap<number, readonly [Operation, Uint8Array]>;
 }
 
-interface Proven extends FromEpoch, Content {
+type Signing = FromEpoch & Pick<VerifiedReceipt, "block" | "signers" | "faults">;
+
+interface Proven extends Signing, Content {
   readonly receipt: Receipt;
-  readonly block: Digest;
-  readonly signers: readonly ReplicaId[];
-  readonly faults: VerifiedReceipt["faults"];
 }
 
 function contentOfBundle(receipt: BundleReceipt, membership: Membership): Content {
@@ -115,12 +114,24 @@ function contentOfExcerpt({ excerpt, operation: index, header }: ExcerptReceipt,
 
 /** Verifies the part of a receipt that all operations of its bundle share. */
 function checkProof(bytes: Uint8Array, membership: Membership): Proven {
-  const decoded = membership.codec.decodeReceipt(bytes);
-  if (!decoded.ok) throw invalid(SUBJECT, "encoding", describe(decoded.rejection));
-  const receipt = decoded.value;
-  const { header, leafIndex, leafCount, path } = receipt;
-
+  const receipt = decodedReceipt(bytes, membership);
   const content = "excerpt" in receipt ? contentOfExcerpt(receipt, membership) : contentOfBundle(receipt, membership);
+  return { ...content, receipt, ...checkLeaf(receipt, content, membership) };
+}
+
+export function decodedReceipt(bytes: Uint8Array, { codec }: Membership): Receipt {
+  const decoded = codec.decodeReceipt(bytes);
+  if (!decoded.ok) throw invalid(SUBJECT, "encoding", describe(decoded.rejection));
+  return decoded.value;
+}
+
+/** Verifies that f + 1 replicas have signed a block that holds this leaf. */
+export function checkLeaf(
+  receipt: Receipt,
+  content: Pick<Content, "digest" | "leaf">,
+  membership: Membership,
+): Signing {
+  const { header, leafIndex, leafCount, path } = receipt;
   if (!merkleVerify(content.leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))) {
     throw invalid(
       SUBJECT,
@@ -141,8 +152,6 @@ function checkProof(bytes: Uint8Array, membership: Membership): Proven {
   const block = blockHash(hasher, header);
   const signers = checkSigners(SUBJECT, membership, "outcome", { ...header, hash: block }, receipt.outcomes);
   return {
-    ...content,
-    receipt,
     block,
     signers,
     faults: traitsOf(membership.cluster).faults,

@@ -3,14 +3,24 @@
  * This module also checks that the answer is for the question asked, and that the signing epoch may still speak.
  * Every function throws if it does not accept the answer.
  */
-import { NarsesError, NULL_DIGEST, toHex, type Block, type Digest, type KeyRange, type Receipt } from "@narses/core";
+import {
+  bytesEqual,
+  NarsesError,
+  NULL_DIGEST,
+  type Block,
+  type Bundle,
+  type BundleReceipt,
+  type Digest,
+  type KeyRange,
+  type Receipt,
+} from "@narses/core";
 import { hasher, merkleTree } from "@narses/crypto";
-import { blockHash, hasResultsOf, resultTreeOf } from "@narses/wire";
+import { blockHash, hasResultsOf, itemised, resultLeaf, resultTreeOf, type OperationTree } from "@narses/wire";
 import type { Epochs } from "../epochs/epochs.ts";
-import { bundleDigestOf } from "./excerpts.ts";
+import { isItemised } from "./excerpts.ts";
 import { invalid } from "./invalid.ts";
 import { checkRangeReceiptBytes, isSameRange, type VerifiedRange } from "./range-receipt.ts";
-import { openReceipt, type VerifiedReceipt } from "./receipt.ts";
+import { checkLeaf, decodedReceipt, openReceipt, type VerifiedReceipt } from "./receipt.ts";
 import { checkSnapshotHead, type VerifiedSnapshotHead } from "./snapshot.ts";
 import { checkStateReceiptBytes, type VerifiedState } from "./state-receipt.ts";
 
@@ -44,19 +54,37 @@ function requireLive(epochs: Epochs, bytes: Uint8Array, { seq, block }: Pick<Ver
   if (problem !== undefined) throw invalid(SUBJECT, "epoch", problem, { epoch: epochs.in(bytes).cluster.epoch, seq });
 }
 
-/** Accepts the receipt of a bundle that the caller has signed, or a receipt from the block that the caller named. */
+/** Accepts a receipt from the block that the caller named. */
 export function acceptReceipt(
   epochs: Epochs,
   bytes: Uint8Array,
-  asked: { readonly bundle: Uint8Array } | { readonly seq: number },
+  asked: { readonly seq: number },
 ): Accepted<{ readonly receipt: Receipt; readonly facts: VerifiedReceipt }> {
   const { receipt, facts } = openReceipt(bytes, epochs.in(bytes));
   requireLive(epochs, bytes, facts);
-  if ("seq" in asked && facts.seq !== asked.seq)
+  if (facts.seq !== asked.seq)
     throw invalid(SUBJECT, "sequence", `it is about block ${facts.seq}, and not about block ${asked.seq}`);
-  if ("bundle" in asked && bundleDigestOf(receipt) !== toHex(hasher.sha256(asked.bundle)))
-    throw invalid(SUBJECT, "result-path", "it is about another operation");
   return accepted({ receipt, facts });
+}
+
+export interface BundleAnswer {
+  readonly receipt: BundleReceipt;
+  readonly block: Digest;
+  readonly tree: OperationTree | undefined;
+}
+
+/** Accepts the receipt of a whole bundle. The caller has signed that bundle, so its signature is not checked again. */
+export function acceptAnswer(epochs: Epochs, bytes: Uint8Array, bundle: Bundle): Accepted<BundleAnswer> {
+  const signers = epochs.in(bytes);
+  const receipt = decodedReceipt(bytes, signers);
+  if ("excerpt" in receipt || !bytesEqual(receipt.bundle, bundle.bytes))
+    throw invalid(SUBJECT, "result-path", "it is about another operation");
+  const { header, results } = receipt;
+  const tree = itemised(hasher, bundle, results, isItemised(signers, header.seq));
+  const leaf = tree?.leaf ?? resultLeaf(hasher, bundle.digest, results);
+  const { block } = checkLeaf(receipt, { digest: bundle.digest, leaf }, signers);
+  requireLive(epochs, bytes, { seq: header.seq, block });
+  return accepted({ receipt, block, tree });
 }
 
 export function acceptState(epochs: Epochs, bytes: Uint8Array, key: string): Accepted<VerifiedState> {

@@ -17,6 +17,7 @@ import {
   todaysSwitches,
   toHex,
   view,
+  type Answers,
   type Block,
   type BlockHeader,
   behavioursOf,
@@ -271,7 +272,6 @@ export class FakeCluster {
     const { block, index } = ordered;
     const bundles = block.batch?.bundles ?? [];
     return {
-      client: bundle.client,
       bundleDigest: bundle.digest,
       view: view(this.view),
       header: block.header,
@@ -284,7 +284,11 @@ export class FakeCluster {
   }
 
   sendReply(replica: ReplicaId, reply: Reply): void {
-    this.transport.receive(replica, this.codec.encodeToClient({ type: "reply", reply }));
+    this.sendAnswers(replica, { view: reply.view, outcome: reply.outcome, replies: [reply] });
+  }
+
+  sendAnswers(replica: number, answers: Answers): void {
+    this.transport.receive(replicaId(replica), this.codec.encodeToClient({ type: "answers", answers }));
   }
 
   refuse(replica: number, bundleDigest: Digest, code: string, detail: string): void {

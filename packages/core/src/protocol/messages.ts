@@ -455,10 +455,9 @@ export const isStateMessage = <M extends { readonly type: string }>(
 
 /**
  * The answer to one bundle. It is valid if the path leads from the results to `header.resultRoot`, and the header
- * hashes to the block in `outcome`. A result is proven by f + 1 matching replies.
+ * hashes to the block in `outcome`. It counts once f + 1 replicas have sent it or have attested its block.
  */
 export interface Reply {
-  readonly client: ClientId;
   /** The bundle this answers. */
   readonly bundleDigest: Digest;
   /** Hint for the client: the sender's current view. */
@@ -479,13 +478,27 @@ export interface Reply {
   readonly resultsBytes?: Uint8Array;
 }
 
+/** All that a replica sends to one connection about one block. */
+export interface Answers {
+  /** Hint for the client: the sender's current view. */
+  readonly view: View;
+  readonly outcome: Signed<Outcome>;
+  /**
+   * The number of the block's result leaves. With it, the sender attests that the block repeats the results of no earlier
+   * block. It is absent if the block does, and in the answer to a bundle that was sent again.
+   */
+  readonly attestedLeaves?: number | undefined;
+  /** These have the same view, outcome and header. A backup normally sends none. */
+  readonly replies: readonly Reply[];
+}
+
 export type ClientMessage =
   | { readonly type: "request"; readonly bundle: Bundle }
   /** A control call, such as for status or blocks. Its parameters are msgpack, and one replica answers it alone. */
   | { readonly type: "call"; readonly id: number; readonly method: string; readonly params: Uint8Array };
 
 export type ReplicaToClientMessage =
-  | { readonly type: "reply"; readonly reply: Reply }
+  | { readonly type: "answers"; readonly answers: Answers }
   /** The replica will not order this bundle. This is a hint and not a certified answer. */
   | { readonly type: "refused"; readonly bundleDigest: Digest; readonly code: string; readonly detail: string }
   /**

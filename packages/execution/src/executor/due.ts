@@ -60,11 +60,9 @@ export function runDue(
   slot: SlotTime,
 ): { readonly results: readonly Uint8Array[]; readonly fired: number; readonly failed: readonly FailedTimer[] } {
   const { meter, onWork } = options;
-  const timers = dueTimers(
-    options.state,
-    slot.time,
-    Math.min(TIMERS_PER_SLOT_MAX, options.parameters.bundleOperationsMax),
-  );
+  // The salt takes one place in the list of results.
+  const places = Math.max(1, options.parameters.bundleOperationsMax - (options.does.itemisesResults ? 1 : 0));
+  const timers = dueTimers(options.state, slot.time, Math.min(TIMERS_PER_SLOT_MAX, places));
   const results: Uint8Array[] = [];
   const failed: FailedTimer[] = [];
   // Each timer has a whole budget, but clients come first: no timer starts once the others have used a part of one.

@@ -5,8 +5,10 @@ import { atOnce, type ClusterConfig } from "@narses/core";
 import { Hono, type MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
+import { ArrivingBodies } from "./arriving-bodies.ts";
 import { EventStreams, isEventSource, retryLater } from "./event-streams.ts";
-import { allowedOriginOf, checkSender, createGuard } from "./guard.ts";
+import { Forwards } from "./forward.ts";
+import { allowedOriginOf, checkSender, createGuard, type Guard } from "./guard.ts";
 import { answerTo, HttpError } from "./http-error.ts";
 import { jsonResponse, readBody } from "./json.ts";
 import { openApiDocument } from "./openapi.ts";
@@ -19,6 +21,7 @@ import { whyNotReady } from "./quorum.ts";
 import { LiveStreams } from "./live-streams.ts";
 import { streamResponse } from "./outlet.ts";
 import { createUpgrade, type Upgrade } from "./socket-route.ts";
+import { UnreadWrites } from "./unread-writes.ts";
 
 /** The largest request body of a gateway, unless its program sets another limit. A larger one gets the status 413. */
 export const GATEWAY_BODY_BYTES_MAX: number = 1 << 20;
@@ -56,7 +59,7 @@ const admitting =
     return new Response(null, { status: 204, headers: PREFLIGHT });
   };
 
-function limitingBody(bytesMax: number): MiddlewareHandler {
+function limitingBody(bytesMax: number, arriving: ArrivingBodies, guard: Guard): MiddlewareHandler {
   const limit = bodyLimit({
     maxSize: bytesMax,
     onError: ({ req }) => {
@@ -69,6 +72,8 @@ function limitingBody(bytesMax: number): MiddlewareHandler {
   return (context, next) => {
     const { headers } = context.req.raw;
     const length = headers.has("transfer-encoding") ? NaN : Number(headers.get("content-length") ?? NaN);
+    const expected = headers.has("transfer-encoding") ? bytesMax : length <= bytesMax ? length : 0;
+    arriving.admit((context.env as HttpBindings).incoming, expected, () => guard.callerOf(context));
     return length <= bytesMax ? next() : limit(context, next);
   };
 }
@@ -117,7 +122,10 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
   const app = new Hono();
   const guard = createGuard(options);
   const gate = new KeyGate(options, guard);
-  const streams = new EventStreams(guard);
+  const forwards = new Forwards(options, gate);
+  const arriving = new ArrivingBodies();
+  const unread = new UnreadWrites();
+  const streams = new EventStreams(guard, unread);
   const further = atOnce(options.routes?.(gate.forFurtherRoutes), "startGateway: `routes` must be synchronous");
   const pages = gatewayPages(
     async () => (await whyNotServing(options)) === undefined,
@@ -130,10 +138,10 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
     if ((status >= 500 || status === 429) && isEventSource(context)) return retryLater(error);
     return jsonResponse({ error }, status, thrown instanceof HttpError ? thrown.headers : {});
   });
-  app.use(withHeaders(options), admitting(options), limitingBody(bodyBytesMax));
-  addRoutes(app, { options, guard, gate, streams });
+  app.use(withHeaders(options), admitting(options), limitingBody(bodyBytesMax, arriving, guard));
+  addRoutes(app, { options, guard, gate, forwards, streams });
   const { ownMirror: mirror } = options;
-  const live = mirror && new LiveStreams({ ...options, guard, gate, mirror });
+  const live = mirror && new LiveStreams({ ...options, guard, gate, mirror, unread });
   if (live !== undefined)
     app.post("/query/live", (context) =>
       streamResponse(context, (outlet) => live.serve(context, () => readBody(context.req.raw), outlet)),
@@ -162,6 +170,6 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
   });
   const fetch: GatewayApp["fetch"] = async (request, env) =>
     outlastingUpload(await app.fetch(request, env), env as HttpBindings);
-  const upgrade = createUpgrade({ options, guard, gate, events: streams, live, bodyBytesMax });
+  const upgrade = createUpgrade({ options, guard, gate, forwards, arriving, events: streams, live, bodyBytesMax });
   return { fetch, upgrade, routes: app.routes, pages, close: () => streams.close() };
 }

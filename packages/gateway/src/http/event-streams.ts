@@ -12,9 +12,10 @@ import type { GatewayConnection } from "./options.ts";
 import { ALIVE, STREAM_HEADERS, streamResponse, type Outlet } from "./outlet.ts";
 import type { MayShow } from "./key-gate.ts";
 import { awaitQuorum } from "./quorum.ts";
+import type { UnreadWrites } from "./unread-writes.ts";
 
 /** The most event streams of a gateway. A further one gets the status 503, unless another caller has more. */
-export const GATEWAY_LISTENERS_MAX = 300;
+export const GATEWAY_LISTENERS_MAX = 6_000;
 /** A read of older events from the replicas returns what it has after this long. */
 const READ_MS = 15_000;
 /** The highest `limit` of `GET /events`. A higher one gets the status 400. */
@@ -86,9 +87,11 @@ export class EventStreams {
   #hub: { readonly connection: GatewayConnection; readonly hub: EventHub } | undefined;
   readonly #listeners = new FairShare(GATEWAY_LISTENERS_MAX);
   readonly #guard: Guard;
+  readonly #unread: UnreadWrites;
 
-  constructor(guard: Guard) {
+  constructor(guard: Guard, unread: UnreadWrites) {
     this.#guard = guard;
+    this.#unread = unread;
   }
 
   async serve(context: Context, connection: GatewayConnection, mayShow: MayShow): Promise<Response> {
@@ -115,7 +118,8 @@ export class EventStreams {
       return outlet.write(`id: ${cursorText(after)}\n${failureText(error)}`);
     }
     const start = after ?? from ?? hub.end;
-    const release = this.#listeners.take(this.#guard.callerOf(asked), 1, outlet.drop);
+    const caller = this.#guard.callerOf(asked);
+    const release = this.#listeners.take(caller, 1, outlet.drop);
     if (release === undefined) {
       const message = `the gateway has reached its limit of ${GATEWAY_LISTENERS_MAX} event streams; try again later`;
       throw new HttpError(503, "TOO_MANY_LISTENERS", message);
@@ -125,7 +129,8 @@ export class EventStreams {
     try {
       // A consumer that loses its connection before the first event resumes from this id. A future id would be refused.
       await outlet.write(after !== undefined || hub.knows(start) ? `id: ${hub.idOf(start)}\n\n` : ALIVE);
-      await send(outlet, hub, start, mayShow);
+      const write = (text: string): Promise<void> => this.#unread.write(outlet, caller, text);
+      await send({ write, signal: outlet.signal }, hub, start, mayShow);
     } finally {
       clearInterval(alive);
       release();
@@ -152,7 +157,7 @@ export class EventStreams {
 }
 
 /** Sends events until the consumer is gone or the hub fails. It never rejects. */
-async function send(outlet: Outlet, hub: EventHub, start: EventCursor, mayShow: MayShow): Promise<void> {
+async function send(outlet: Omit<Outlet, "drop">, hub: EventHub, start: EventCursor, mayShow: MayShow): Promise<void> {
   try {
     for (let cursor = start; !outlet.signal.aborted;) {
       const { events, next } = await untilAborted(hub.read(cursor, READ_MS), outlet.signal);

@@ -55,10 +55,14 @@ export class FairShare {
     this.#free = capacity;
   }
 
+  hasRoomFor(size: number): boolean {
+    return this.#free >= size;
+  }
+
   /** Returns the function that gives the place back, or undefined if the caller has its share already. */
   take(caller: Caller, size: number, displace: () => void): (() => void) | undefined {
     const place = { caller, size, displace };
-    while (this.#free < size) {
+    while (!this.hasRoomFor(size)) {
       const victim = victimFor(place, this.#places);
       if (victim === undefined) return undefined;
       this.#release(victim);

@@ -30,6 +30,10 @@ export class LiveChanges {
     return this.#sizes.size;
   }
 
+  get bytes(): number {
+    return this.#sizes.values().reduce((sum, size) => sum + size, 0);
+  }
+
   /** @throws HttpError if the change is malformed, is signed by another key, or exceeds a limit. */
   add({ body, removed = [] }: { readonly body?: unknown; readonly removed?: unknown }): void {
     if (!Array.isArray(removed)) throw invalidRequest("removed must be a list of indexes", "removed");
@@ -42,8 +46,7 @@ export class LiveChanges {
       this.#sizes.set(this.#nextIndex, question.length);
       this.#added.set(this.#nextIndex++, question);
     }
-    const bytes = [...this.#sizes.values()].reduce((sum, size) => sum + size, 0);
-    if (this.count > LIVE_STREAM_QUESTIONS_MAX || bytes > LIVE_STREAM_QUESTION_BYTES_MAX) {
+    if (this.count > LIVE_STREAM_QUESTIONS_MAX || this.bytes > LIVE_STREAM_QUESTION_BYTES_MAX) {
       const limits = `${LIVE_STREAM_QUESTIONS_MAX} questions, of ${LIVE_STREAM_QUESTION_BYTES_MAX} bytes together`;
       throw invalidRequest(`a stream may have ${limits}`, "questions");
     }

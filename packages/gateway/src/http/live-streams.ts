@@ -21,14 +21,18 @@ import type { GatewayMirror, GatewayOptions } from "./options.ts";
 import { ALIVE, type Outlet } from "./outlet.ts";
 import type { MayShow, KeyGate } from "./key-gate.ts";
 import { awaitQuorum } from "./quorum.ts";
+import type { UnreadWrites } from "./unread-writes.ts";
 
 /** The most streams of live answers of a gateway. A further one gets the status 503, unless another caller has more. */
-export const GATEWAY_LIVE_STREAMS_MAX = 300;
+export const GATEWAY_LIVE_STREAMS_MAX = 6_000;
+/** This many bytes of a stream's questions count as one more question, which bounds the memory of all of them. */
+const BYTES_PER_QUESTION = 2 << 10;
 
 interface Parts extends GatewayOptions {
   readonly guard: Guard;
   readonly gate: KeyGate;
   readonly mirror: GatewayMirror;
+  readonly unread: UnreadWrites;
 }
 
 interface Allowed {
@@ -42,14 +46,23 @@ export type ChangeSource = (
   listener: (change: { readonly body?: Uint8Array; readonly removed?: unknown }) => void,
 ) => void;
 
-/** A client that signs gets the encoded results, in which bytes are still bytes. */
-function eventOf({ seq, version, answers }: LiveUpdate, { isForwarded }: LiveRequest): string {
-  const documents = answers.map(({ index, bytes }) => {
-    if (isForwarded) return { index, encoded: Buffer.from(bytes).toString("base64") };
-    const { result, error } = outcomeOf(bytes, seq);
-    return { index, result, error: refusalOf(error) };
-  });
-  return `data: ${toJson({ seq, version, answers: documents })}\n\n`;
+/** Readers of one question get the same bytes, and so share their text. */
+const texts = { encoded: new WeakMap<Uint8Array, string>(), decoded: new WeakMap<Uint8Array, string>() };
+
+/** Returns the fields of an answer beside its index. A client that signs gets it encoded, so that bytes are still bytes. */
+function fieldsOf(bytes: Uint8Array, seq: number, { isForwarded }: LiveRequest): string {
+  if (isForwarded) return texts.encoded.getOrInsertComputed(bytes, () => `"encoded":"${bytes.toBase64()}"`);
+  const known = texts.decoded.get(bytes);
+  if (known !== undefined) return known;
+  const { result, error } = outcomeOf(bytes, seq);
+  // A refusal names its block.
+  if (error !== undefined) return `"error":${toJson(refusalOf(error) ?? null)}`;
+  return texts.decoded.getOrInsert(bytes, `"result":${toJson(result)}`);
+}
+
+function eventOf({ seq, version, answers }: LiveUpdate, request: LiveRequest): string {
+  const documents = answers.map(({ index, bytes }) => `{"index":${index},${fieldsOf(bytes, seq, request)}}`);
+  return `data: ${toJson({ seq, version }).slice(0, -1)},"answers":[${documents.join(",")}]}\n\n`;
 }
 
 const withoutHeld = (update: LiveUpdate, held: readonly unknown[]): LiveUpdate => ({
@@ -85,23 +98,23 @@ export class LiveStreams {
     }
     let releaseQuestions: (() => void) | undefined;
     try {
-      releaseQuestions = this.#takeQuestions(caller, request.questions.length, outlet);
       const changes = new LiveChanges(request, current.epochs.clusterId);
+      releaseQuestions = this.#takeQuestions(caller, changes, outlet);
       source?.(({ body: added, removed }) => {
         guard.admit(asked, added === undefined ? 1 : ORDERED_COST);
         changes.add({ body: added && parseBody(added), removed });
         releaseQuestions?.();
-        releaseQuestions = this.#takeQuestions(caller, changes.count, outlet);
+        releaseQuestions = this.#takeQuestions(caller, changes, outlet);
       });
-      await this.#send({ request, mayShow }, heldIn(body), outlet, source && (() => changes.next()));
+      await this.#send({ request, mayShow, caller }, heldIn(body), outlet, source && (() => changes.next()));
     } finally {
       releaseStream();
       releaseQuestions?.();
     }
   }
 
-  #takeQuestions(caller: Caller, count: number, { drop }: Outlet): () => void {
-    const release = this.#questions.take(caller, count, drop);
+  #takeQuestions(caller: Caller, { count, bytes }: LiveChanges, { drop }: Outlet): () => void {
+    const release = this.#questions.take(caller, count + Math.floor(bytes / BYTES_PER_QUESTION), drop);
     if (release !== undefined) return release;
     throw new HttpError(
       503,
@@ -131,18 +144,18 @@ export class LiveStreams {
   }
 
   async #send(
-    { request, mayShow }: Allowed,
+    { request, mayShow, caller }: Allowed & { readonly caller: Caller },
     held: readonly unknown[],
     outlet: Outlet,
     nextChange: (() => Promise<LiveChange>) | undefined,
   ): Promise<void> {
-    const { mirror, note } = this.#parts;
+    const { mirror, note, unread } = this.#parts;
     let alive: NodeJS.Timeout | undefined;
     const send = async (update: LiveUpdate): Promise<void> => {
       if (mayShow !== undefined) await mayShow(0);
       const news = alive === undefined ? withoutHeld(update, held) : update;
       alive ??= setInterval(() => void outlet.write(ALIVE), ALIVE_MS);
-      return outlet.write(eventOf(news, request));
+      return unread.write(outlet, caller, eventOf(news, request));
     };
     // A displaced stream gives its questions back to the mirror before the next turn of the event loop.
     await nextTurn();

@@ -58,7 +58,7 @@ const SCHEMAS = {
     "seq",
   ),
   GatewayOutcome: object(
-    { status: { enum: ["ok", "refused", "not-executed", "unknown"] }, result: {}, ...FAILURE },
+    { status: { enum: ["ok", "refused", "not-executed", "unknown", "answered"] }, result: {}, ...FAILURE },
     "status",
   ),
 };
@@ -168,6 +168,11 @@ const COMMON = {
             epoch: {
               type: "integer",
               description: "the last epoch that the signer has read; an older one gets status 409",
+            },
+            oneReceipt: {
+              type: "boolean",
+              description:
+                "asks for one outcome with the status answered, whose receipt shows the whole bundle and all its results",
             },
           },
           "bundle",

@@ -97,7 +97,7 @@ export interface GatewayOptions {
   readonly isOwnPage?: (request: Request) => boolean;
   /** The rate limit for each address. By default there is none. */
   readonly rate?: Rate | undefined;
-  /** The largest request body. The default is 1 MiB. */
+  /** The largest request body. The default is 1 MiB. The bundles of a page need 96 KiB. */
   readonly bodyBytesMax?: number;
   /** The HTTP status for refusal codes of the application. All other refusals are 422. */
   readonly refusalStatus?: Readonly<Record<string, number>>;

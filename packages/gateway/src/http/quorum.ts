@@ -60,8 +60,27 @@ export async function awaitQuorum(connection: GatewayConnection): Promise<void> 
   outages.delete(transport);
 }
 
-/** Returns a recent slot that a correct replica has executed. @throws NarsesError UNAVAILABLE without a quorum. */
-export function executedSeq({ client, epochs }: GatewayConnection): Promise<number> {
+/** The round of calls that is under way on each connection, and the one that follows it. */
+const rounds = new WeakMap<object, { readonly current: Promise<number>; next?: Promise<number> }>();
+
+/**
+ * Returns a recent slot that a correct replica has executed. Each new page asks for one, so those that arrive during a
+ * round of calls share the next round.
+ * @throws NarsesError UNAVAILABLE without a quorum.
+ */
+export function executedSeq(connection: GatewayConnection): Promise<number> {
+  const round = rounds.get(connection.client);
+  if (round === undefined) {
+    const current = askHeads(connection).finally(() => rounds.delete(connection.client));
+    rounds.set(connection.client, { current });
+    return current;
+  }
+  const again = (): Promise<number> => executedSeq(connection);
+  round.next ??= round.current.then(again, again);
+  return round.next;
+}
+
+function askHeads({ client, epochs }: GatewayConnection): Promise<number> {
   const { replicas, quorums } = epochs.current;
   const heads: number[] = [];
   return new Promise((resolve, reject) => {

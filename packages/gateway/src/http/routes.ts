@@ -4,7 +4,7 @@ import { NarsesError } from "@narses/core";
 import type { Hono } from "hono";
 import { receiptDocument } from "./receipts.ts";
 import type { EventStreams } from "./event-streams.ts";
-import { forwardBundle, signerOf } from "./forward.ts";
+import { forwardBundle, forwardWhole, type Forwards } from "./forward.ts";
 import { ORDERED_COST, tokenOf, type Guard } from "./guard.ts";
 import { HttpError, invalidRequest } from "./http-error.ts";
 import { hasFewValues, jsonResponse, parseBody, readBody } from "./json.ts";
@@ -18,6 +18,7 @@ export interface RouteParts {
   readonly options: GatewayOptions;
   readonly guard: Guard;
   readonly gate: KeyGate;
+  readonly forwards: Forwards;
   readonly streams: EventStreams;
 }
 
@@ -69,24 +70,19 @@ function newTicket(request: Request, { tokens }: GatewayOptions): object {
   return { ticket: ticketOf(hashOf(tokenOf(request) ?? ""), expires), expires };
 }
 
-export function addRoutes(app: Hono, { options, guard, gate, streams }: RouteParts): void {
+export function addRoutes(app: Hono, { options, guard, gate, forwards, streams }: RouteParts): void {
   const { connection, signer, status } = options;
   if (signer !== undefined) addSigningRoutes(app, { guard, gate }, signer, options);
   app.post("/forward", async (context) => {
     await gate.allowPublic(context, "writer", ORDERED_COST);
     const body = await readBody(context.req.raw);
-    if (!hasFewValues(body)) throw invalidRequest("the body must have only the fields bundle and epoch", "bundle");
-    const { bundle, epoch } = (parseBody(body) ?? {}) as { readonly bundle?: unknown; readonly epoch?: unknown };
+    if (!hasFewValues(body))
+      throw invalidRequest("the body must have only the fields bundle, epoch and oneReceipt", "bundle");
+    const { bundle, epoch, oneReceipt } = (parseBody(body) ?? {}) as Readonly<Record<string, unknown>>;
     if (typeof bundle !== "string" || !/^[A-Za-z0-9+/]+={0,2}$/.test(bundle))
       throw new HttpError(400, "REQUEST_INVALID", "bundle must be the bytes of a signed bundle, as base64", "bundle");
-    const current = (await connection()).epochs.current.cluster.epoch;
-    if (typeof epoch === "number" && epoch < current) {
-      const message = `the cluster is in epoch ${current}; read it from /cluster, and send the bundle again`;
-      throw new HttpError(409, "EPOCH_STALE", message, "epoch");
-    }
-    const bytes = Buffer.from(bundle, "base64");
-    await gate.allowSigner(context, async () => signerOf(bytes, await connection()));
-    return jsonResponse({ outcomes: await forwardBundle(await connection(), bytes) });
+    const request = { asked: context, caller: guard.callerOf(context), bundle: Buffer.from(bundle, "base64"), epoch };
+    return jsonResponse({ outcomes: await forwards.run(request, oneReceipt === true ? forwardWhole : forwardBundle) });
   });
   app.get("/events", async (context) => {
     const mayShow = await gate.allowReader(context, 1);

@@ -1,6 +1,5 @@
 /** Runs the gateway's HTTP server. */
 import { IncomingMessage } from "node:http";
-import type { Socket } from "node:net";
 import { SOCKET_PATH } from "@narses/client";
 import { CommandError, EXIT, NarsesError, unawaited, type Logger } from "@narses/core";
 import { isLoopback } from "../listen/address.ts";
@@ -16,7 +15,18 @@ const GATEWAY_IDLE_MS_MAX = 75_000;
 /** The time limits for a request's headers and for the whole request, in milliseconds. */
 const LIMITS = { headersTimeout: 10_000, requestTimeout: 30_000, keepAliveTimeout: GATEWAY_IDLE_MS_MAX };
 /** The most open connections of a gateway. An idle one then makes room, or else one of the network that has most. */
-export const GATEWAY_CONNECTIONS_MAX = 1_000;
+export const GATEWAY_CONNECTIONS_MAX = 10_000;
+
+/** Connections get at most this share of the process's open files, so that its mirror can still open its own. */
+const OPEN_FILES_SHARE = 0.8;
+
+function connectionsMax(): number {
+  // A report otherwise asks DNS for the name of every peer.
+  Object.assign(process.report, { excludeNetwork: true });
+  const { userLimits } = process.report.getReport() as { userLimits?: { open_files?: { soft: number | "unlimited" } } };
+  const files = userLimits?.open_files?.soft;
+  return Math.min(GATEWAY_CONNECTIONS_MAX, typeof files === "number" ? Math.floor(OPEN_FILES_SHARE * files) : Infinity);
+}
 
 /**
  * Only a WebSocket at its path counts as an upgrade. Some HTTP clients offer HTTP/2 with every request, and Node would
@@ -75,10 +85,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const logger = { debug: log, info: log, warn: log, error: log };
   const http = createHttpServer({ ...LIMITS, IncomingMessage: GatewayRequest }, logger, getRequestListener(fetch));
   const crowding = new Crowding(http.on("upgrade", upgrade));
-  const bounds = {
-    connectionsMax: GATEWAY_CONNECTIONS_MAX,
-    victimAmong: (sockets: readonly Socket[]) => crowding.victimAmong(sockets),
-  };
+  const bounds = { connectionsMax: connectionsMax(), crowding };
   const listener = await listen({ address: { host, port }, tls, certificate, logger, ...bounds }).catch(
     (error: Error) => {
       http.close();

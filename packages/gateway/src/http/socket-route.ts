@@ -1,22 +1,23 @@
 /**
- * Serves the gateway's WebSocket, which carries the streams of `/query/live` and `/events`. Each of them passes the
- * same checks as its HTTP request would. The manual's page "The gateway's WebSocket" describes the messages.
+ * Serves the gateway's WebSocket, which carries the streams of `/query/live` and `/events`, and the bundles of `/forward`.
+ * Each of them passes the same checks as its HTTP request would. The manual's page "The gateway's WebSocket" describes the messages.
  */
 import { STATUS_CODES, type IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
-import { SOCKET_STREAMS_MAX } from "@narses/client";
+import { decodeBundleMessage, SOCKET_STREAMS_MAX } from "@narses/client";
 import { WebSocketServer, type WebSocket } from "ws";
+import type { ArrivingBodies } from "./arriving-bodies.ts";
 import type { EventStreams } from "./event-streams.ts";
 import { toJson } from "./exact-json.ts";
-import { checkSender, type Asked, type Guard } from "./guard.ts";
+import { checkSender, type Asked } from "./guard.ts";
 import { answerTo, HttpError, invalidRequest } from "./http-error.ts";
 import type { LiveStreams } from "./live-streams.ts";
 import type { GatewayOptions } from "./options.ts";
-import type { KeyGate } from "./key-gate.ts";
 import { ENVELOPE_BYTES, messageOf, type Message } from "./socket-message.ts";
+import { SocketBundles, type SocketBundlesParts } from "./socket-bundles.ts";
 import { SocketOutlet } from "./socket-outlet.ts";
 
-/** A gateway closes a WebSocket on which no stream has begun for this long. */
+/** A gateway closes a WebSocket that has had no stream and no answered bundle for this long. */
 const SOCKET_IDLE_MS_MAX = 30_000;
 /** The streams wait for their consumer. Only the answers to pings or refusals that it never reads can pile up so far. */
 const UNSENT_BYTES = 1 << 20;
@@ -24,12 +25,11 @@ const POLICY_VIOLATION = 1_008;
 /** A peer has this long to answer the close. */
 const CLOSING_MS = 1_000;
 
-export interface SocketParts {
+export interface SocketParts extends SocketBundlesParts {
   readonly options: GatewayOptions;
-  readonly guard: Guard;
-  readonly gate: KeyGate;
   readonly events: EventStreams;
   readonly live: LiveStreams | undefined;
+  readonly arriving: ArrivingBodies;
   readonly bodyBytesMax: number;
 }
 
@@ -45,6 +45,7 @@ class Session {
   readonly #incoming: IncomingMessage;
   readonly #parts: SocketParts;
   readonly #outlets = new Map<number, SocketOutlet>();
+  readonly #bundles: SocketBundles;
   readonly #idle: NodeJS.Timeout;
 
   constructor(socket: WebSocket, incoming: IncomingMessage, parts: SocketParts) {
@@ -53,7 +54,12 @@ class Session {
     this.#parts = parts;
     // Every stream that has begun writes more often than this.
     this.#idle = setTimeout(() => socket.terminate(), SOCKET_IDLE_MS_MAX).unref();
-    socket.on("message", (data: Buffer) => this.#receive(data));
+    const onAnswered = (): void => void this.#idle.refresh();
+    this.#bundles = new SocketBundles(socket, parts, {
+      askedWith: (token) => this.#asked("/forward", token),
+      onAnswered,
+    });
+    socket.on("message", (data: Buffer, isBinary) => this.#receive(data, isBinary));
     socket.on("ping", () => socket.bufferedAmount > UNSENT_BYTES && socket.terminate());
     // After a malformed frame, `ws` would wait for the peer to close too.
     socket.on("error", () => socket.terminate());
@@ -61,28 +67,39 @@ class Session {
       clearTimeout(this.#idle);
       for (const outlet of this.#outlets.values()) outlet.drop();
     });
-    socket.send("{}");
+    socket.send('{"bundles":true}');
   }
 
-  #receive(data: Buffer): void {
+  #receive(data: Buffer, isBinary: boolean): void {
     if (this.#socket.readyState !== this.#socket.OPEN) return;
     try {
-      const message = messageOf(data);
-      const outlet = this.#outlets.get(message.id);
-      // A message may cross the end of its stream.
-      if (message.type === "read") outlet?.onRead();
-      else if (message.type === "end") outlet?.drop();
-      else if (message.type === "change") outlet?.onChange(message);
-      else if (message.type === "open" && outlet === undefined) void this.#open(message);
-      else throw new RangeError("the message has an unknown type, or opens a stream twice");
+      if (isBinary) this.#bundles.receive(decodeBundleMessage(data));
+      else this.#onText(messageOf(data));
       if (this.#socket.bufferedAmount > UNSENT_BYTES) this.#socket.terminate();
     } catch {
       this.#socket.close(
         POLICY_VIOLATION,
-        "a message must be JSON with a known type, an id that it opens once, and at most 16 KiB beside its body",
+        "a message must be a bundle, or JSON with a known type, an id that it opens once, and at most 16 KiB beside its body",
       );
       setTimeout(() => this.#socket.terminate(), CLOSING_MS).unref();
     }
+  }
+
+  #onText(message: Message): void {
+    const outlet = this.#outlets.get(message.id);
+    // A message may cross the end of its stream.
+    if (message.type === "read") outlet?.onRead();
+    else if (message.type === "end") outlet?.drop();
+    else if (message.type === "change") outlet?.onChange(message);
+    else if (message.type === "open" && outlet === undefined) void this.#open(message);
+    else throw new RangeError("the message has an unknown type, or opens a stream twice");
+  }
+
+  /** Returns the HTTP request that a message stands for. */
+  #asked(path: string, token: unknown): Asked {
+    const headers = headersOf(this.#incoming);
+    if (typeof token === "string" && /^[\x21-\xff]+$/.test(token)) headers.set("authorization", `Bearer ${token}`);
+    return { req: { raw: requestOf(path, headers) }, env: { incoming: this.#incoming } };
   }
 
   async #open(message: Message): Promise<void> {
@@ -108,9 +125,7 @@ class Session {
     const { options, gate, events, live } = this.#parts;
     if (typeof path !== "string" || !/^\/[\x21-\x7e]*$/.test(path))
       throw invalidRequest("path must be that of a stream, such as /events?from=1", "path");
-    const headers = headersOf(this.#incoming);
-    if (typeof token === "string" && /^[\x21-\xff]+$/.test(token)) headers.set("authorization", `Bearer ${token}`);
-    const asked: Asked = { req: { raw: requestOf(path, headers) }, env: { incoming: this.#incoming } };
+    const asked = this.#asked(path, token);
     const { pathname } = new URL(asked.req.raw.url);
     if (pathname === "/query/live" && live !== undefined)
       return live.serve(asked, () => Promise.resolve(body ?? new Uint8Array()), outlet, outlet.changes);
@@ -146,9 +161,12 @@ export function createUpgrade(parts: SocketParts): Upgrade {
       const asked = { req: { raw: requestOf(incoming.url ?? "", headersOf(incoming)) }, env: { incoming } };
       checkSender(asked.req.raw, parts.options);
       parts.guard.admit(asked, 1);
+      server.handleUpgrade(incoming, socket, head, (opened) => {
+        parts.arriving.watch(opened, socket, maxPayload, parts.guard.callerOf(asked));
+        return new Session(opened, incoming, parts);
+      });
     } catch (error) {
-      return void refuse(socket, error, parts.options);
+      void refuse(socket, error, parts.options);
     }
-    server.handleUpgrade(incoming, socket, head, (opened) => new Session(opened, incoming, parts));
   };
 }

@@ -66,8 +66,8 @@ export interface ListenOptions extends PortOptions {
    * certificate, so the server must check each request with `hasTrustedCertificate`.
    */
   readonly admitsProbes?: boolean;
-  /** Chooses the connection that is closed when there is one too many. The newcomer is the last. */
-  readonly victimAmong?: (sockets: readonly Socket[]) => Socket | undefined;
+  /** Learns of each connection, and chooses the one that is closed when there is one too many. */
+  readonly crowding?: { add(socket: Socket): void; takeVictim(): Socket | undefined };
 }
 
 /** @example urlOf(listener); // "https://127.0.0.1:2379" */
@@ -132,14 +132,15 @@ function serverOf(options: ListenOptions): Server {
 
 /** Tracks all connections, including those that have not finished their handshake. */
 function boundedSockets(server: Server, options: ListenOptions): Set<Socket> {
-  const { connectionsMax = CONNECTIONS_MAX, admitsProbes = false } = options;
+  const { connectionsMax = CONNECTIONS_MAX, admitsProbes = false, crowding } = options;
   const sockets = new Set<Socket>();
-  const victimAmong = admitsProbes ? ([oldest]: readonly Socket[]) => oldest : options.victimAmong;
-  if (victimAmong === undefined) server.maxConnections = connectionsMax;
+  const takeVictim = (): Socket | undefined => (admitsProbes ? sockets.values().next().value : crowding?.takeVictim());
+  if (!admitsProbes && crowding === undefined) server.maxConnections = connectionsMax;
   server.on("connection", (socket) => {
     sockets.add(socket);
+    crowding?.add(socket);
     socket.once("close", () => sockets.delete(socket));
-    const victim = sockets.size > connectionsMax ? victimAmong?.([...sockets]) : undefined;
+    const victim = sockets.size > connectionsMax ? takeVictim() : undefined;
     if (victim !== undefined) sockets.delete(victim.destroy());
   });
   return sockets;

@@ -103,7 +103,7 @@ export class Tap implements Interceptor {
   }
 
   reply(frame: Uint8Array, send: () => void): void {
-    if (frame[1] === TAG.REPLY) addTo(this.#counts.clients, "replies", { messages: 1, bytes: frame.length });
+    if (frame[1] === TAG.ANSWERS) addTo(this.#counts.clients, "replies", { messages: 1, bytes: frame.length });
     send();
   }
 

@@ -253,6 +253,7 @@ export class Answerer {
     const { publicKey } = asker;
     // What `partyOf` reads counts as read by the question, so a live answer follows a change of the party.
     const caller = (): Caller => {
+      if (reads !== undefined) reads.hasSeenCaller = true;
       const party = namesParty(parameters) ? this.#partyIn(context, asker, reads).party : undefined;
       return callerOf({ client: clientIdOf(hasher, publicKey), publicKey }, party);
     };

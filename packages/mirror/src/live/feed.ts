@@ -1,10 +1,10 @@
 /** The live questions of one reader. A block only marks them, and they run when the reader can take new answers. */
-import { toHex } from "@narses/core";
 import type { LiveChange, LiveRequest, LiveUpdate, Timers } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { clientIdOf } from "@narses/wire";
 import { OUT_OF_TIME, refusal, type Answerer, ENDED_MS } from "./answerer.ts";
 import { blocksOf, ReadSet, EVERY_BLOCK } from "./read-set.ts";
+import { hashOf, type Answer, type Runs } from "./runs.ts";
 import type { Watches } from "./watches.ts";
 
 /** The most bytes of all live answers of one page or stream. An answer beyond it is refused with RESULT_TOO_LARGE. */
@@ -19,6 +19,7 @@ const NO_ROOM = refusal(
 
 export interface FeedParts {
   readonly answerer: Answerer;
+  readonly runs: Runs;
   readonly watches: Watches;
   readonly timers: Timers;
   /** Called when `take` may have something new. */
@@ -27,6 +28,8 @@ export interface FeedParts {
 
 interface Question {
   readonly payload: Uint8Array;
+  /** The hash of the payload. */
+  readonly id: string;
   isTouched: boolean;
   lacksRoom: boolean;
   /** The hash and the size of the answer that the reader has. */
@@ -68,7 +71,15 @@ export class Feed {
     }
     if (removed.length > 0) for (const question of this.#questions.values()) question.isTouched ||= question.lacksRoom;
     for (const [index, payload] of added)
-      this.#questions.set(index, { payload, isTouched: true, lacksRoom: false, hash: "", size: 0, pauseMs: 0 });
+      this.#questions.set(index, {
+        payload,
+        id: hashOf(payload),
+        isTouched: true,
+        lacksRoom: false,
+        hash: "",
+        size: 0,
+        pauseMs: 0,
+      });
   }
 
   touchAll(): void {
@@ -106,27 +117,32 @@ export class Feed {
 
   /** Returns the answer if it has changed. */
   #renew(question: Question, hasTime: boolean): Uint8Array | undefined {
-    const { answerer, watches, timers, wake } = this.#parts;
-    const reads = new ReadSet();
-    const answer = hasTime ? answerer.answer(question.payload, this.#request, reads) : OUT_OF_TIME;
-    const bytes = this.#size - question.size + answer.length > LIVE_STREAM_BYTES_MAX ? NO_ROOM : answer;
-    this.#size += bytes.length - question.size;
-    question.size = bytes.length;
-    question.isTouched = false;
-    question.lacksRoom = bytes === NO_ROOM;
-    question.unwatch?.();
-    // A busy machine may be to blame, so the question is tried again. The pause grows, because each try delays others.
-    question.pauseMs = answer === OUT_OF_TIME ? Math.max(ENDED_MS, 2 * question.pauseMs) : 0;
-    if (answer === OUT_OF_TIME) reads.keys.add(EVERY_BLOCK);
-    const pausedUntilMs = timers.now() + question.pauseMs;
-    question.unwatch = watches.add(reads, () => {
+    const { runs, timers, wake } = this.#parts;
+    let pausedUntilMs = 0;
+    const onTouch = (): void => {
       if (question.pauseMs > 0 && timers.now() < pausedUntilMs) return;
       question.isTouched = true;
       wake();
-    });
-    const hash = toHex(hasher.sha256(bytes));
+    };
+    const answer = hasTime ? runs.answer(question, this.#request, onTouch) : this.#withoutTime(onTouch);
+    question.unwatch?.();
+    question.unwatch = answer.leave;
+    question.isTouched = false;
+    // A busy machine may be to blame, so the question is tried again. The pause grows, because each try delays others.
+    question.pauseMs = answer.bytes === OUT_OF_TIME ? Math.max(ENDED_MS, 2 * question.pauseMs) : 0;
+    pausedUntilMs = timers.now() + question.pauseMs;
+    question.lacksRoom = this.#size - question.size + answer.bytes.length > LIVE_STREAM_BYTES_MAX;
+    const { bytes, hash } = question.lacksRoom ? { bytes: NO_ROOM, hash: hashOf(NO_ROOM) } : answer;
+    this.#size += bytes.length - question.size;
+    question.size = bytes.length;
     if (hash === question.hash) return undefined;
     question.hash = hash;
     return bytes;
+  }
+
+  #withoutTime(onTouch: () => void): Answer {
+    const reads = new ReadSet();
+    reads.keys.add(EVERY_BLOCK);
+    return { bytes: OUT_OF_TIME, hash: hashOf(OUT_OF_TIME), leave: this.#parts.watches.add(reads, onTouch) };
   }
 }

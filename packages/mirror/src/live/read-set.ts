@@ -21,6 +21,8 @@ function sharedPrefix({ prefix, from = "", to = "" }: KeyRange): string {
 export class ReadSet {
   readonly keys: Set<string> = new Set();
   readonly ranges: NotedRange[] = [];
+  /** True if the handler has asked who its caller is, which includes the caller's party. */
+  hasSeenCaller = false;
 
   get size(): number {
     return this.keys.size + this.ranges.length;

@@ -16,6 +16,7 @@ import type { Mirror } from "../follow/mirror-api.ts";
 import { Answerer, type AnswererParts } from "./answerer.ts";
 import { Feed } from "./feed.ts";
 import { blocksOf, EVERY_BLOCK } from "./read-set.ts";
+import { Runs } from "./runs.ts";
 import { Turns } from "./turns.ts";
 import { Watches } from "./watches.ts";
 
@@ -42,6 +43,7 @@ export class Readers {
   readonly #parts: ReadersParts;
   readonly #answerer: Answerer;
   readonly #watches = new Watches();
+  readonly #runs: Runs;
   readonly #readers = new Set<Reader>();
   readonly #turns: Turns;
   readonly #emptied: Signal;
@@ -54,6 +56,7 @@ export class Readers {
   constructor(parts: ReadersParts) {
     this.#parts = parts;
     this.#answerer = new Answerer(parts);
+    this.#runs = new Runs(this.#answerer, this.#watches, parts.epochs);
     this.#turns = new Turns(parts.timers);
     this.#emptied = new Signal(parts.timers);
   }
@@ -140,6 +143,7 @@ export class Readers {
 
   onReset(): void {
     this.#answerer.forgetEnded();
+    this.#runs.forget();
     for (const { feed } of this.#readers) feed.touchAll();
   }
 
@@ -175,6 +179,7 @@ export class Readers {
     const wake = (): void => this.#wake(reader);
     const feed = new Feed(request, {
       answerer: this.#answerer,
+      runs: this.#runs,
       watches: this.#watches,
       timers: this.#parts.timers,
       wake,

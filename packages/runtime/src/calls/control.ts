@@ -25,6 +25,7 @@ import {
   FOLLOW_CALL,
   FOLLOW_WAIT_MS_MAX,
   MARK_CALL,
+  OUTCOMES_CALL,
   pageOfLinks,
   type Epochs,
 } from "@narses/client";
@@ -49,7 +50,7 @@ import { traceCalls, type TraceCallOptions } from "./trace-calls.ts";
 import type { Attest } from "../replies/attest.ts";
 import type { Events } from "../replies/events.ts";
 import type { Followers } from "../replies/followers.ts";
-import { EVENT_WAIT_MS_MAX } from "../limits.ts";
+import { EVENT_WAIT_MS_MAX, OUTCOME_SUBSCRIBERS_MAX } from "../limits.ts";
 import type { ArchiveMark } from "../transfer/archive-mark.ts";
 import type { ProvenReads } from "../reads/proven-read.ts";
 import { noCaller } from "../reads/fast-read.ts";
@@ -67,6 +68,7 @@ export interface ControlOptions extends TraceCallOptions, ServingOptions {
   readonly executor: Executor;
   readonly admission: Pick<AdmissionControl, "isOpen">;
   readonly connections: ClientConnections;
+  readonly view: () => number;
   readonly app: StateMachine;
   /** True if the cluster keeps an ordered index of the application's keys. */
   readonly ordered: boolean;
@@ -176,6 +178,16 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
           ...(open !== undefined && { open }),
           ...(options.epochs?.current.previous !== undefined && { epoch: options.epochs.current.cluster.epoch }),
         };
+      },
+    ],
+    [
+      OUTCOMES_CALL,
+      (_, connection) => {
+        if (connections.subscribe(connection)) return { view: options.view() };
+        throw new CallError(
+          "OVERLOADED",
+          `${OUTCOME_SUBSCRIBERS_MAX} connections get the outcomes of this replica already`,
+        );
       },
     ],
     [

@@ -1,6 +1,6 @@
 /** Serves control calls within their bounds, and to each connection only those that its key may make. */
 import { describeError, NarsesError, type ClientConnection, type Logger } from "@narses/core";
-import { ATTEST_CALL, AUTHENTICATE_CALL, EPOCHS_CALL, FOLLOW_CALL, MARK_CALL } from "@narses/client";
+import { ATTEST_CALL, AUTHENTICATE_CALL, EPOCHS_CALL, FOLLOW_CALL, MARK_CALL, OUTCOMES_CALL } from "@narses/client";
 import { decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
 import * as z from "zod";
 import {
@@ -55,8 +55,11 @@ const PLAN_CALLS: ReadonlySet<string> = new Set(["status", "session", "ready", "
 
 /** This call waits for something to happen, which costs nothing, so it does not count against the shared limit. */
 const LONG_POLL = "events";
-/** These calls bypass the time budget. Reads have their own budget, marks are cheap, and nobody can submit without a session. */
-const UNPACED: ReadonlySet<string> = new Set(["read", MARK_CALL, "session"]);
+/**
+ * These calls bypass the time budget. Reads have their own budget, marks are cheap, and nobody can submit without a
+ * session. A subscription must not wait either, because its connection could close meanwhile.
+ */
+const UNPACED: ReadonlySet<string> = new Set(["read", MARK_CALL, "session", OUTCOMES_CALL]);
 
 /** The transport puts the length in front of each frame. */
 const FRAME_HEADER_BYTES = 4;

@@ -419,8 +419,8 @@ const COUNTERS: readonly Family[] = [
     "bundlesFetched",
     "Large bundles that a proposal named and that were fetched from another replica.",
   ),
-  plain("narses_replies_sent_total", "repliesSent", "Replies to clients, resent ones excluded."),
-  plain("narses_replies_resent_total", "repliesResent", "Replies rebuilt from the block store."),
+  plain("narses_replies_sent_total", "repliesSent", "Frames of answers to clients, resent ones excluded."),
+  plain("narses_replies_resent_total", "repliesResent", "Replies to bundles that arrived again."),
   plain("narses_control_calls_total", "calls", "Control calls."),
 ];
 

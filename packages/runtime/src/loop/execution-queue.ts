@@ -281,8 +281,8 @@ class ExecutionQueue implements Execution {
       this.#options.logger.warn({ seq, code: timer.code }, failedTimerText(timer));
     }
     const bundles = slot.bundles.map(({ bundle }) => bundle);
-    const obsolete = pending.executed(bundles, admission.doneNow(), slot.evictions);
     replies.executed(slot);
+    const obsolete = pending.executed(bundles, admission.doneNow(), slot.evictions);
     probe?.answered?.(slot.block);
     this.#options.onExecuted?.(slot.block);
     this.tellLastSlot();

@@ -1,14 +1,15 @@
 /**
- * Builds and sends replies to clients. A replica signs once per block, and each reply carries the Merkle path of its
- * bundle. A reply goes to every connection of its client. A missed reply is rebuilt from the block store.
+ * Answers clients. For each block, a replica signs one outcome and sends each connection one frame with it. That frame
+ * also has the results of the connection's clients, unless the client can be expected to get them from the primary. A
+ * missed reply is rebuilt from the block store.
  */
 import {
   assert,
   describeError,
-  HELD_ENTRY_BYTES,
   type BlockStore,
   type Bundle,
   type ClientConnection,
+  type ClientId,
   type Digest,
   type Epoch,
   type Hasher,
@@ -21,23 +22,28 @@ import {
   type Signer,
   type View,
 } from "@narses/core";
-import { merkleTree, type MerkleTree } from "@narses/crypto";
-import { blockHash, resultTreeOf } from "@narses/wire";
+import { merkleTree } from "@narses/crypto";
+import { blockHash, isNotExecuted, needsSingleReplies, resultTreeOf } from "@narses/wire";
 import type { ExecutedSlot, KeptReply } from "@narses/execution";
 import type { Codec } from "../base/port.ts";
-import type { ClientConnections } from "./client-connections.ts";
+import { RecentResults, type BlockResults } from "./recent-results.ts";
 import { ResendPace } from "./resend-pace.ts";
 import type { Counters } from "../telemetry/counters.ts";
-import { OUTCOMES_CACHED_MAX, REPLY_FRAMES_BYTES_MAX, RESENDS_MAX } from "../limits.ts";
+import { ANSWERS_FRAME_BYTES_MAX, OUTCOMES_CACHED_MAX, RESENDS_MAX } from "../limits.ts";
 
 export interface RepliesOptions {
   readonly self: ReplicaId;
   readonly epoch: Epoch;
   readonly signer: Signer;
-  readonly codec: Pick<Codec, "encodeToClient">;
+  readonly codec: Pick<Codec, "encodeToClient" | "encodeSingleReply">;
   readonly hasher: Hasher;
   readonly blocks: Pick<BlockStore, "get">;
-  readonly connections: Pick<ClientConnections, "of">;
+  /** Returns the connections that get this client's answers. */
+  readonly receiversOf: (client: ClientId) => readonly ClientConnection[];
+  /** Returns the connections that get the outcome of every block. */
+  readonly gateways: () => readonly ClientConnection[];
+  /** Returns whether the client waits for this replica's results, because it leads or was sent the bundle. */
+  readonly isAsked: (bundle: Digest) => boolean;
   readonly view: () => View;
   readonly nowMs: () => number;
   /** While this returns true, no reply is resent. */
@@ -47,185 +53,161 @@ export interface RepliesOptions {
 }
 
 export interface Replies {
-  /** Replies to the bundles of an executed slot, on every connection of their clients. */
+  /** Answers the connections of a slot's clients, and the gateways. Call it while the slot's bundles are still pending. */
   executed(slot: ExecutedSlot): void;
-  /**
-   * Answers a bundle that was executed earlier and has arrived again. A recent reply comes from the cache, and an older
-   * reply is rebuilt from the block store.
-   */
+  /** Answers a bundle that was executed earlier and has arrived again. */
   resend(connection: ClientConnection, bundle: Bundle, record: KeptReply): void;
   refuse(connection: ClientConnection, bundleDigest: Digest, code: string, detail: string): void;
+  /** Forgets the recent results after the state was replaced, because their execution may have been wrong. */
+  reset(): void;
   /** Signs that this replica has block `seq` with this hash. */
-  readonly outcomeOf: (seq: SeqNum, hash: Digest) => Signed<Outcome>;
+  outcomeOf(seq: SeqNum, hash: Digest): Signed<Outcome>;
 }
 
-interface ResultPosition {
-  readonly header: ExecutedSlot["block"]["header"];
-  readonly hash: Digest;
-  readonly tree: MerkleTree;
+/** A bundle of a block, whose results a connection gets. */
+interface Owed {
+  readonly client: ClientId;
   readonly leafIndex: number;
-  readonly leafCount: number;
 }
 
-export function createReplies(options: RepliesOptions): Replies {
-  const { codec, connections, counters, logger } = options;
-  const outcomes = createOutcomes(options);
-  const frames = new FrameCache();
-  const pace = new ResendPace(options.nowMs);
-  let resends = 0;
+/** A reply has a digest, a path of up to 16 hashes and a few numbers beside its results. */
+const REPLY_OVERHEAD_BYTES = 600;
 
-  function send(connection: ClientConnection, bundle: Bundle, seq: SeqNum, frame: Uint8Array): boolean {
-    const isTaken = connection.send(frame);
-    if (isTaken) pace.sent(connection, bundle.digest, seq, frame.length);
-    return isTaken;
+const bytesOf = (results: readonly Uint8Array[]): number => results.reduce((sum, { length }) => sum + 4 + length, 0);
+
+function inFrames(replies: readonly Reply[]): readonly (readonly Reply[])[] {
+  const frames: Reply[][] = [[]];
+  let bytes = 0;
+  for (const reply of replies) {
+    const size = REPLY_OVERHEAD_BYTES + bytesOf(reply.results);
+    if (bytes > 0 && bytes + size > ANSWERS_FRAME_BYTES_MAX) {
+      frames.push([]);
+      bytes = 0;
+    }
+    frames.at(-1)?.push(reply);
+    bytes += size;
+  }
+  return frames;
+}
+
+export const createReplies = (options: RepliesOptions): Replies => new Replier(options);
+
+class Replier implements Replies {
+  readonly outcomeOf: Replies["outcomeOf"];
+  readonly #options: RepliesOptions;
+  readonly #recent = new RecentResults();
+  readonly #pace: ResendPace;
+  #rebuilding = 0;
+
+  constructor(options: RepliesOptions) {
+    this.#options = options;
+    this.#pace = new ResendPace(options.nowMs);
+    this.outcomeOf = createOutcomes(options);
   }
 
-  function encodeReply(
-    bundle: Bundle,
-    results: readonly Uint8Array[],
-    { header, hash, tree, leafIndex, leafCount }: ResultPosition,
-  ): Uint8Array {
-    const reply: Reply = {
-      client: bundle.client,
-      bundleDigest: bundle.digest,
-      view: options.view(),
-      header,
-      outcome: outcomes(header.seq, hash),
-      leafIndex,
-      leafCount,
-      path: tree.path(leafIndex),
-      results,
-    };
-    const frame = codec.encodeToClient({ type: "reply", reply });
-    frames.add(bundle.digest, { seq: header.seq, frame }, reply.view);
-    return frame;
+  executed({ block: { header, results }, hash, resultTree: tree, bundles }: ExecutedSlot): void {
+    const { receiversOf, gateways, isAsked, counters } = this.#options;
+    if (bundles.length === 0) return;
+    // A Byzantine replica could show repeated results as the execution, so nobody attests a block that has any.
+    const isAttested = bundles.every(({ repeated }) => !repeated);
+    const owed = new Map<ClientConnection, Owed[]>(gateways().map((connection) => [connection, []]));
+    for (const [leafIndex, { bundle, results: own, repeated }] of bundles.entries()) {
+      // Only the block that first executed a bundle answers it. Replies from two blocks would split the client's
+      // count of matching replies.
+      if (repeated) continue;
+      for (const connection of receiversOf(bundle.client)) {
+        const list = owed.getOrInsert(connection, []);
+        // A refusal counts only with f + 1 replies, because another block may have executed the bundle.
+        if (isAsked(bundle.digest) || !isAttested || needsSingleReplies(connection) || own.some(isNotExecuted))
+          list.push({ client: bundle.client, leafIndex });
+      }
+    }
+    if (owed.size === 0) return;
+    const block = { header, hash, tree, results, digests: bundles.map(({ bundle }) => bundle.digest) };
+    this.#recent.add(block);
+    for (const [connection, list] of owed) counters.repliesSent += this.#send(connection, block, list, isAttested);
   }
 
-  async function rebuild(connection: ClientConnection, bundle: Bundle, record: KeptReply): Promise<void> {
-    const block = await options.blocks.get(record.seq);
-    if (options.stopped()) return;
-    const bundles = block?.batch?.bundles ?? [];
-    const results = block?.results[record.leafIndex];
-    if (block === undefined || bundles[record.leafIndex]?.digest !== bundle.digest || results === undefined) {
-      // The state includes the bundle, but this replica lacks the block, for example after a state transfer.
-      connection.send(
-        codec.encodeToClient({
-          type: "executed",
-          bundleDigest: bundle.digest,
-          seq: record.seq,
-          leafIndex: record.leafIndex,
-        }),
-      );
+  resend(connection: ClientConnection, bundle: Bundle, record: KeptReply): void {
+    const { stopped, logger } = this.#options;
+    if (stopped() || this.#pace.isOnItsWay(connection, bundle.digest, record.seq)) return;
+    const recent = this.#recent.get(record.seq);
+    if (recent !== undefined) return this.#sendAgain(connection, bundle, record, recent);
+    if (this.#rebuilding >= RESENDS_MAX || !this.#pace.mayRead(connection)) return;
+    this.#rebuilding++;
+    this.#rebuild(connection, record.seq)
+      .then((block) => stopped() || this.#sendAgain(connection, bundle, record, block))
+      .catch((error: unknown) =>
+        logger.error({ seq: record.seq, error: describeError(error) }, "a kept reply could not be sent again"),
+      )
+      .finally(() => this.#rebuilding--);
+  }
+
+  refuse(connection: ClientConnection, bundleDigest: Digest, code: string, detail: string): void {
+    connection.send(this.#options.codec.encodeToClient({ type: "refused", bundleDigest, code, detail }));
+  }
+
+  reset(): void {
+    this.#recent.clear();
+  }
+
+  async #rebuild(connection: ClientConnection, seq: SeqNum): Promise<BlockResults | undefined> {
+    const { blocks, hasher } = this.#options;
+    const block = await blocks.get(seq);
+    if (block === undefined) return undefined;
+    const { header, batch, results } = block;
+    this.#pace.read(connection, bytesOf(results.flat()));
+    const tree = resultTreeOf(hasher, block, merkleTree);
+    assert(tree !== undefined, "a stored block has the results that its header names");
+    const digests = batch?.bundles.map(({ digest }) => digest) ?? [];
+    return { header, hash: blockHash(hasher, header), tree, digests, results };
+  }
+
+  #sendAgain(
+    connection: ClientConnection,
+    { client, digest: bundleDigest }: Bundle,
+    { seq, leafIndex }: KeptReply,
+    block: BlockResults | undefined,
+  ): void {
+    const { codec, counters } = this.#options;
+    if (block?.digests[leafIndex] === bundleDigest) {
+      counters.repliesResent += this.#send(connection, block, [{ client, leafIndex }], false);
       return;
     }
-    pace.read(
-      connection,
-      block.results.flat().reduce((sum, { length }) => sum + length, 0),
+    // The state includes the bundle, but this replica lacks the block, for example after a state transfer.
+    connection.send(codec.encodeToClient({ type: "executed", bundleDigest, seq, leafIndex }));
+  }
+
+  /** Returns the number of frames that the connection has taken. */
+  #send(connection: ClientConnection, block: BlockResults, owed: readonly Owed[], isAttested: boolean): number {
+    const { codec } = this.#options;
+    const { header, hash, tree, digests, results } = block;
+    const view = this.#options.view();
+    const outcome = this.outcomeOf(header.seq, hash);
+    const replies = owed.map(
+      ({ leafIndex }): Reply => ({
+        bundleDigest: digests[leafIndex] as Digest,
+        view,
+        header,
+        outcome,
+        leafIndex,
+        leafCount: results.length,
+        path: tree.path(leafIndex),
+        results: results[leafIndex] ?? [],
+      }),
     );
-    const tree = resultTreeOf(options.hasher, block, merkleTree);
-    assert(tree !== undefined, "a stored block has the results that its header names");
-    const { header } = block;
-    const position: ResultPosition = {
-      header,
-      hash: blockHash(options.hasher, header),
-      tree,
-      leafIndex: record.leafIndex,
-      leafCount: block.results.length,
-    };
-    if (send(connection, bundle, header.seq, encodeReply(bundle, results, position))) counters.repliesResent++;
-  }
-
-  return {
-    outcomeOf: outcomes,
-    executed(slot) {
-      slot.bundles.forEach(({ bundle, results, repeated }, leafIndex) => {
-        // Only the block that first executed a bundle answers it. Replies from two blocks would split the client's
-        // count of matching replies.
-        if (repeated) return;
-        // A backup that never saw the request knows the connection from the control call `session`.
-        const receivers = connections.of(bundle.client);
-        if (receivers.length === 0) return;
-        const position: ResultPosition = {
-          header: slot.block.header,
-          hash: slot.hash,
-          tree: slot.resultTree,
-          leafIndex,
-          leafCount: slot.block.results.length,
-        };
-        const frame = encodeReply(bundle, results, position);
-        for (const connection of receivers)
-          if (send(connection, bundle, position.header.seq, frame)) counters.repliesSent++;
-      });
-    },
-    resend(connection, bundle, record) {
-      if (options.stopped() || pace.isOnItsWay(connection, bundle.digest, record.seq)) return;
-      const made = frames.get(bundle.digest, record.seq, options.view());
-      if (made !== undefined) {
-        if (send(connection, bundle, record.seq, made)) counters.repliesResent++;
-        return;
-      }
-      if (resends >= RESENDS_MAX || !pace.mayRead(connection)) return;
-      resends++;
-      rebuild(connection, bundle, record)
-        .catch((error: unknown) =>
-          logger.error({ seq: record.seq, error: describeError(error) }, "a kept reply could not be sent again"),
-        )
-        .finally(() => resends--);
-    },
-    refuse(connection, bundleDigest, code, detail) {
-      connection.send(codec.encodeToClient({ type: "refused", bundleDigest, code, detail }));
-    },
-  };
-}
-
-/** An encoded reply and its slot. The slot matters because a refused bundle can be ordered again and then executed. */
-interface CachedReply {
-  readonly seq: SeqNum;
-  readonly frame: Uint8Array;
-}
-
-/**
- * Caches recent replies by bundle digest. In a slow cluster most retransmissions cross their reply in flight, so
- * answering them must be cheap.
- *
- * The cache has two generations, each with half of the byte budget. Evicting from the front of a single `Map` would be
- * slow, because finding the first entry walks over all the deleted ones.
- */
-export class FrameCache {
-  #young = new Map<Digest, CachedReply>();
-  #old: ReadonlyMap<Digest, CachedReply> = new Map();
-  /** The memory of the entries in `#young`. */
-  #bytes = 0;
-  #view: View | undefined;
-
-  add(bundle: Digest, made: CachedReply, view: View): void {
-    this.#enter(view);
-    const bytes = HELD_ENTRY_BYTES + made.frame.buffer.byteLength;
-    if (bytes > REPLY_FRAMES_BYTES_MAX / 2) return;
-    if (this.#bytes + bytes > REPLY_FRAMES_BYTES_MAX / 2) {
-      this.#old = this.#young;
-      this.#young = new Map();
-      this.#bytes = 0;
+    const isSingle = needsSingleReplies(connection);
+    const attestedLeaves = isAttested ? results.length : undefined;
+    let taken = 0;
+    for (const [i, part] of (isSingle ? replies.map((reply) => [reply]) : inFrames(replies)).entries()) {
+      const frame = isSingle
+        ? codec.encodeSingleReply((owed[i] as Owed).client, part[0] as Reply)
+        : codec.encodeToClient({ type: "answers", answers: { view, outcome, attestedLeaves, replies: part } });
+      if (!connection.send(frame)) continue;
+      taken++;
+      for (const { bundleDigest } of part) this.#pace.sent(connection, bundleDigest, header.seq, frame.length);
     }
-    this.#young.set(bundle, made);
-    this.#bytes += bytes;
-  }
-
-  get(bundle: Digest, seq: SeqNum, view: View): Uint8Array | undefined {
-    this.#enter(view);
-    const made = this.#young.get(bundle) ?? this.#old.get(bundle);
-    return made?.seq === seq ? made.frame : undefined;
-  }
-
-  /**
-   * Empties the cache when the view changes. A reply names its view, so an old reply would point to a former primary.
-   */
-  #enter(view: View): void {
-    if (view === this.#view) return;
-    this.#view = view;
-    this.#young = new Map();
-    this.#old = new Map();
-    this.#bytes = 0;
+    return taken;
   }
 }
 

@@ -6,6 +6,7 @@ import type { Scheduler } from "../base/scheduler.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import type { ForkWatch } from "../forks/fork-watch.ts";
 import { Access } from "../access/access.ts";
+import type { PendingBundles } from "../intake/pending.ts";
 import { attestCall } from "../replies/attest.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import { notHere } from "../calls/control.ts";
@@ -18,6 +19,7 @@ export interface AnswerParts extends ReaderSources {
   readonly signer: Signer;
   readonly forks: Pick<ForkWatch, "executed" | "isContradicted">;
   readonly connections: ClientConnections;
+  readonly pending: Pick<PendingBundles, "has">;
   readonly counters: Counters;
   readonly executor: Executor;
   readonly scheduler: Scheduler;
@@ -28,7 +30,7 @@ export interface AnswerParts extends ReaderSources {
 
 export interface Answers {
   /** Calling `replies.executed` also notifies the event subscribers and the mirrors. */
-  readonly replies: Replies;
+  readonly replies: Omit<Replies, "outcomeOf">;
   readonly events: Events;
   readonly followers: Followers;
   readonly attest: ReturnType<typeof attestCall>;
@@ -42,13 +44,15 @@ export function createAnswers(parts: ReplicaParts, own: AnswerParts): Answers {
     const attached = own.connections.of(client);
     return access.isRestricted ? attached.filter((connection) => access.getsReplies(connection, client)) : attached;
   };
-  const connections = { of: receiversOf };
+  const isPrimary = (): boolean => primaryOf(own.view(), cluster.replicas.length) === self;
   const { forks } = own;
   const stopped = (): boolean => own.stopped() || forks.isContradicted;
   const replies = createReplies({
     ...own,
     stopped,
-    connections,
+    receiversOf,
+    gateways: () => [...own.connections.gateways].filter((connection) => access.mayRead(connection)),
+    isAsked: (bundle) => isPrimary() || own.pending.has(bundle),
     nowMs: () => parts.clock.monotonicMs(),
     self,
     epoch: cluster.epoch,
@@ -59,7 +63,7 @@ export function createAnswers(parts: ReplicaParts, own: AnswerParts): Answers {
   });
   const { leaderAnswers } = traitsOf(cluster);
   // If one reply is enough, only the leader sends it. A client that misses it asks again, and any replica answers.
-  const answers = (): boolean => !leaderAnswers || primaryOf(own.view(), cluster.replicas.length) === self;
+  const answers = (): boolean => !leaderAnswers || isPrimary();
   const { executor, scheduler } = own;
   const log = {
     blocks,
@@ -74,9 +78,11 @@ export function createAnswers(parts: ReplicaParts, own: AnswerParts): Answers {
     access,
     events,
     followers,
-    attest: attestCall({ ...log, codec, outcomeOf: replies.outcomeOf }),
+    attest: attestCall({ ...log, codec, outcomeOf: (seq, hash) => replies.outcomeOf(seq, hash) }),
     replies: {
-      ...replies,
+      resend: (...resent) => replies.resend(...resent),
+      refuse: (...refusal) => replies.refuse(...refusal),
+      reset: () => replies.reset(),
       executed(slot) {
         forks.executed(slot.block.header.seq, slot.hash);
         if (answers() && !forks.isContradicted) replies.executed(slot);

@@ -92,6 +92,7 @@ export function createExecuting(ordering: Ordering): Executing {
     forks,
     signer,
     connections,
+    pending,
     counters,
     executor,
     parties,
@@ -145,6 +146,7 @@ export function createExecuting(ordering: Ordering): Executing {
     replaced() {
       answers.events.reset();
       answers.followers.reset();
+      answers.replies.reset();
       forks.replaced();
     },
     lastSlot: () => epochEnd.lastSlot(),

@@ -97,6 +97,7 @@ function controlOf(lower: Ordering & Executing, observer: Observer, epochCheck: 
     ...lower.reads,
     epochCheck,
     followers: lower.followers,
+    view: () => lower.view.current,
     attest: lower.attest,
     supervisor: lower.supervisor,
     abandon: lower.supervisor && abandonCall(lower.supervisor, lower),

@@ -247,18 +247,20 @@ export class TestClient {
     }
   }
 
-  /** Returns the answer once f + 1 replies name the same block. Signatures and Merkle paths are not checked. */
+  /** Returns the answer once f + 1 replicas report the block of a reply. Signatures and Merkle paths are not checked. */
   answerTo(bundle: Bundle): Answer | undefined {
-    const byBlock = new Map<Digest, { readonly senders: Set<ReplicaId>; readonly reply: Reply }>();
+    const byBlock = new Map<Digest, { readonly senders: Set<ReplicaId>; reply: Reply | undefined }>();
     for (const { from, message } of this.received) {
-      if (message.type !== "reply" || message.reply.bundleDigest !== bundle.digest) continue;
-      const { block } = message.reply.outcome.body;
-      const entry = byBlock.get(block) ?? { senders: new Set(), reply: message.reply };
-      byBlock.set(block, entry);
-      entry.senders.add(from);
+      if (message.type !== "answers") continue;
+      const { outcome, replies, attestedLeaves } = message.answers;
+      const reply = replies.find(({ bundleDigest }) => bundleDigest === bundle.digest);
+      const entry = byBlock.getOrInsert(outcome.body.block, { senders: new Set(), reply });
+      entry.reply ??= reply;
+      if (reply !== undefined || attestedLeaves !== undefined) entry.senders.add(from);
     }
     for (const [block, { senders, reply }] of byBlock) {
-      if (senders.size > this.#tools.cluster.f) return { block, reply, values: reply.results.map(valueOf) };
+      if (reply !== undefined && senders.size > this.#tools.cluster.f)
+        return { block, reply, values: reply.results.map(valueOf) };
     }
     return undefined;
   }

@@ -366,18 +366,20 @@ export class CrashCluster {
     const decoded = this.tools.codec.decodeToClient(frame);
     if (!decoded.ok) throw new TypeError(decoded.rejection.detail);
     const message = decoded.value;
-    if (message.type === "reply") this.contradictions.push(...this.statements.note(message.reply.outcome));
+    if (message.type === "answers") this.contradictions.push(...this.statements.note(message.answers.outcome));
     this.#replies.push({ from, message });
   }
 
   #answer(bundle: Bundle): unknown {
     const senders = new Map<Digest, { readonly from: Set<number>; readonly value: unknown }>();
     for (const { from, message } of this.#replies) {
-      if (message.type !== "reply" || message.reply.bundleDigest !== bundle.digest) continue;
-      const { block } = message.reply.outcome.body;
+      const replies = message.type === "answers" ? message.answers.replies : [];
+      const reply = replies.find(({ bundleDigest }) => bundleDigest === bundle.digest);
+      if (reply === undefined) continue;
+      const { block } = reply.outcome.body;
       const entry = senders.get(block) ?? {
         from: new Set(),
-        value: valueOf(message.reply.results[0] ?? new Uint8Array()),
+        value: valueOf(reply.results[0] ?? new Uint8Array()),
       };
       senders.set(block, entry);
       entry.from.add(from);

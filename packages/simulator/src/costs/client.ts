@@ -108,7 +108,10 @@ export class CostClient {
     const down = replica.open(machine, clientQueueBytesMax, () => report(false));
     const connection: ClientConnection = {
       label: name,
-      send: (frame) => replica.send(down, frame, () => process.run(() => handlers.onFrame(replica.id, frame))),
+      send(given) {
+        const frame = replica.forClient(given);
+        return replica.send(down, frame, () => process.run(() => handlers.onFrame(replica.id, frame)));
+      },
     };
     report(true);
     return (frame) => {

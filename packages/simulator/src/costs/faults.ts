@@ -23,6 +23,7 @@ import {
   stopOnPurpose,
   syncIn,
   together,
+  withholdResults,
   type Tactic,
 } from "./tactics.ts";
 import { HEAVIEST, intrude, leaveWork } from "./work-tactics.ts";
@@ -65,6 +66,7 @@ export type FaultName =
   | "careful-primary"
   | "excluded-backup"
   | "starved-client"
+  | "withheld-results"
   | "packing-primary"
   | "late-certificates"
   | "slow-backup"
@@ -151,6 +153,13 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
     needs: "term",
     only: BYZANTINE,
     begin: starveOneClient,
+  },
+  "withheld-results": {
+    title: "The primary orders promptly, but sends no results",
+    strikes: "primary",
+    needs: "term",
+    only: BYZANTINE,
+    begin: withholdResults,
   },
   "packing-primary": {
     title: "The primary uses up each block's budget, and serves no priority requests",

@@ -49,6 +49,8 @@ export class CostReplica {
   incoming: (from: "peer" | "client", frame: Uint8Array, pass: () => void) => void = (_from, _frame, pass) => pass();
   outgoing: (to: ReplicaId, frame: Uint8Array, pass: (frame: Uint8Array) => void) => void = (_to, frame, pass) =>
     pass(frame);
+  /** A fault replaces this function to alter the frames for clients. */
+  forClient: (frame: Uint8Array) => Uint8Array = (frame) => frame;
   /** A fault replaces this function to rewrite the batches that the replica proposes. */
   pack: (picked: readonly Bundle[]) => readonly Bundle[] = (picked) => picked;
   /** A fault replaces this function to learn of each sync. */

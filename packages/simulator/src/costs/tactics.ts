@@ -255,3 +255,13 @@ export function beginLate(replica: CostReplica, world: CostWorld): void {
     else replica.process.after(1_000 * (beginsMs - world.nowMs), () => outgoing(to, frame, pass));
   };
 }
+
+/** The replica orders as it should, but sends its clients only outcomes. No other replica can notice that. */
+export const withholdResults: Tactic = (replica, { codec }) => {
+  replica.forClient = (frame) => {
+    const decoded = codec.decodeToClient(frame);
+    if (!decoded.ok || decoded.value.type !== "answers" || decoded.value.answers.replies.length === 0) return frame;
+    replica.noteAct();
+    return codec.encodeToClient({ type: "answers", answers: { ...decoded.value.answers, replies: [] } });
+  };
+};

@@ -1,5 +1,5 @@
 /** Checks the replies that whole replicas send to the scripted clients, and falsifies those of Byzantine replicas. */
-import { fromHex, toHex, type Bundle, type Digest, type Reply } from "@narses/core";
+import { fromHex, seqNum, toHex, type Answers, type Bundle, type Digest, type Reply } from "@narses/core";
 import { hasher, merkleRoot, merkleVerify } from "@narses/crypto";
 import { blockHash, decodePayload, encodeResult, itemised, resultLeaf, type Codec } from "@narses/wire";
 import type { Random } from "../base/random.ts";
@@ -63,24 +63,30 @@ export interface ReplyForger {
 }
 
 /**
- * Falsifies a Byzantine replica's reply to a client. It either replaces only the results, or also builds and signs a
- * matching block that was never executed.
+ * Falsifies a Byzantine replica's answers to a client. It withholds the results, replaces only the results, or also builds
+ * and signs a matching block that was never executed. It always attests its block.
  */
-export function falsifyReply(frame: Uint8Array, { codec, signer, random, coverage }: ReplyForger): Uint8Array {
+export function falsifyAnswers(frame: Uint8Array, { codec, signer, random, coverage }: ReplyForger): Uint8Array {
   const decoded = codec.decodeToClient(frame);
-  if (!decoded.ok || decoded.value.type !== "reply") return frame;
-  const { reply } = decoded.value;
+  if (!decoded.ok || decoded.value.type !== "answers") return frame;
+  const truth = decoded.value.answers;
+  const [reply] = truth.replies;
+  const sent = (lie: Partial<Answers>): Uint8Array =>
+    codec.encodeToClient({ type: "answers", answers: { ...truth, attestedLeaves: reply?.leafCount ?? 1, ...lie } });
+  if (reply === undefined) {
+    const { body } = truth.outcome;
+    return sent({ outcome: signer.sign({ ...body, seq: seqNum(body.seq + 1) }), attestedLeaves: truth.attestedLeaves });
+  }
+  if (random.chance(0.2)) return sent({ replies: [] });
   const results = reply.results.map(() => FALSE_RESULT);
   if (random.chance(0.3)) {
     coverage.sometimes(SWAPPED_BODY);
-    return codec.encodeToClient({ type: "reply", reply: { ...reply, results } });
+    return sent({ replies: [{ ...reply, results }] });
   }
   coverage.sometimes(FORGED_REPLY);
   const leaf = resultLeaf(hasher, reply.bundleDigest, results);
   const header = { ...reply.header, resultRoot: toHex(merkleRoot([leaf])) as Digest };
   const outcome = signer.sign({ ...reply.outcome.body, block: blockHash(hasher, header) });
-  return codec.encodeToClient({
-    type: "reply",
-    reply: { ...reply, header, outcome, results, leafIndex: 0, leafCount: 1, path: [] },
-  });
+  const replies = [{ ...reply, header, outcome, results, leafIndex: 0, leafCount: 1, path: [] }];
+  return sent({ outcome, attestedLeaves: 1, replies });
 }

@@ -6,9 +6,10 @@ import type { ClientBytes, SimClient } from "../clients/client.ts";
 import type { Reader } from "../clients/reader.ts";
 import type { Accepted } from "../links/client-transport.ts";
 import { CLIENT_ENDPOINT, type World } from "../world.ts";
+import { AttestedAnswers } from "./attested-answers.ts";
 import { restrictsReading, type ClusterSetup } from "./cluster-setup.ts";
 import type { ReplicaNode } from "./replica-node.ts";
-import { answerOf, errorCodeOf, falsifyReply } from "./replies.ts";
+import { errorCodeOf, falsifyAnswers } from "./replies.ts";
 import { RestrictedReading } from "./restricted-reading.ts";
 
 export class ScriptedLinks implements ClientBytes {
@@ -20,6 +21,7 @@ export class ScriptedLinks implements ClientBytes {
   /** The open connections, keyed by client index and node name. */
   private readonly links = new Map<string, Accepted | undefined>();
   private readonly submitted = new Map<Digest, Bundle>();
+  private readonly answers = new Map<SimClient, AttestedAnswers>();
   private calls = 0;
 
   constructor(world: World, setup: ClusterSetup, random: Random, leaseReader: Reader | undefined) {
@@ -65,7 +67,7 @@ export class ScriptedLinks implements ClientBytes {
         const forger = { codec, signer: node.options.signer, random: this.random, coverage: this.world.coverage };
         // A true reply gets a write acknowledged that only one correct replica has executed, which tests mirrors most.
         const isHelping = this.world.plan.mirrors !== undefined && this.random.chance(0.7);
-        const sent = node.byzantine && node.policies.length > 0 && !isHelping ? falsifyReply(frame, forger) : frame;
+        const sent = node.byzantine && node.policies.length > 0 && !isHelping ? falsifyAnswers(frame, forger) : frame;
         this.world.network.send(node.options.index, CLIENT_ENDPOINT + index, sent.length, () => {
           const decoded = codec.decodeToClient(sent);
           prover?.(decoded);
@@ -91,10 +93,10 @@ export class ScriptedLinks implements ClientBytes {
       case "call-result":
         if (message.ok) this.leaseReader?.onResult(from.id, message.id, message.value);
         return message.ok || from.byzantine ? undefined : client.onRefused(errorCodeOf(message.value));
-      case "reply": {
-        const answer = answerOf(message.reply, this.submitted.get(message.reply.bundleDigest));
-        if (answer !== undefined) client.onAnswer(from.id, answer);
-      }
+      case "answers":
+        return this.answers
+          .getOrInsertComputed(client, () => new AttestedAnswers(client, this.submitted))
+          .take(from.id, message.answers);
     }
   }
 }

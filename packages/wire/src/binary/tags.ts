@@ -69,6 +69,7 @@ export const TAG = {
   REFUSED: 65,
   CALL_RESULT: 66,
   EXECUTED: 67,
+  ANSWERS: 68,
   // between replicas in a crash cluster that runs Multi-Paxos, unsigned
   PAXOS_PREPARE: 72,
   PAXOS_PROMISED: 73,

@@ -2,37 +2,21 @@
  * Frames between a client and a replica. A request is the bundle itself. The other frames are:
  *
  *   CALL         header, id u64, method length u8, method (printable ASCII), params to the end
- *   REPLY        header, client 32, bundle digest 32, view u64, block header, OUTCOME envelope, leaf proof, results
+ *   ANSWERS      see `answers.ts`
  *   REFUSED      header, bundle digest 32, code length u8, code (printable ASCII), detail (UTF-8) to the end
  *   EXECUTED     header, bundle digest 32, seq u64, leaf index u32
  *   CALL_RESULT  header, id u64, ok u8, value to the end
  */
-import {
-  FRAME_BYTES_MAX,
-  NarsesError,
-  type ClientId,
-  type ClientMessage,
-  type Digest,
-  type ReplicaToClientMessage,
-  type Reply,
-} from "@narses/core";
+import { FRAME_BYTES_MAX, NarsesError, type ClientMessage, type ReplicaToClientMessage } from "@narses/core";
+import { readAnswers, writeAnswers } from "./answers.ts";
 import { readBundle } from "./bundle.ts";
 import { checkSize, readHeader, writeHeader, type Context } from "../binary/context.ts";
 import { fromUtf8, utf8 } from "../binary/host.ts";
-import {
-  BUNDLE_OPERATIONS_MAX,
-  DIGEST_BYTES,
-  HEADER_BYTES,
-  METHOD_BYTES_MAX,
-  REFUSAL_CODE_BYTES_MAX,
-  REFUSAL_DETAIL_BYTES_MAX,
-} from "../limits.ts";
+import { HEADER_BYTES, METHOD_BYTES_MAX, REFUSAL_CODE_BYTES_MAX, REFUSAL_DETAIL_BYTES_MAX } from "../limits.ts";
 import { decoding, type Decoded } from "../binary/malformed.ts";
-import { readLeafProof, writeLeafProof } from "../binary/merkle-path.ts";
 import { Reader } from "../binary/reader.ts";
-import { resultsOf, skipResults, writeResults } from "./results.ts";
+import { readSingleReply } from "./single-reply.ts";
 import { TAG } from "../binary/tags.ts";
-import { readOutcome } from "../pbft/votes.ts";
 import type { Writer } from "../binary/writer.ts";
 
 const PRINTABLE = /^[\x21-\x7e]+$/;
@@ -105,67 +89,6 @@ export function decodeClient(c: Context, frame: Uint8Array): Decoded<ClientMessa
 
 // ── replica to client ────────────────────────────────────────────────────────────────────────────────────────────
 
-function writeReply(w: Writer, c: Context, reply: Reply): void {
-  w.digest(reply.client);
-  w.digest(reply.bundleDigest);
-  w.u64(reply.view);
-  c.headers.write(w, reply.header);
-  w.raw(reply.outcome.bytes);
-  writeLeafProof(w, reply);
-  writeResults(w, reply.results);
-}
-
-/** Up to this size, creating the views of the results at once is cheaper than a lazy getter. */
-const FEW_RESULT_BYTES = 256;
-
-function readReply(r: Reader, c: Context): Reply {
-  const client = r.digest("reply client") as string as ClientId;
-  const bundleDigest = r.digest("reply bundle digest");
-  const view = r.view64("reply view", 0);
-  const header = c.headers.read(r);
-  const outcome = readOutcome(r, c);
-  const { leafIndex, leafCount, path } = readLeafProof(r);
-  // The bundle may have been executed in an earlier epoch, so this epoch's limits do not apply to it.
-  const resultsBytes = skipResults(r, BUNDLE_OPERATIONS_MAX);
-  if (resultsBytes.length <= FEW_RESULT_BYTES)
-    return {
-      client,
-      bundleDigest,
-      view,
-      header,
-      outcome,
-      leafIndex,
-      leafCount,
-      path,
-      resultsBytes,
-      results: resultsOf(resultsBytes),
-    };
-  const reply: Omit<Reply, "results"> = {
-    client,
-    bundleDigest,
-    view,
-    header,
-    outcome,
-    leafIndex,
-    leafCount,
-    path,
-    resultsBytes,
-  };
-  return Object.defineProperty(reply, "results", RESULTS) as Reply;
-}
-
-const decodedResults = new WeakMap<Uint8Array, readonly Uint8Array[]>();
-/** All replies share this getter. One in the literal would keep the results alive until a full collection. */
-const RESULTS: PropertyDescriptor = {
-  enumerable: true,
-  configurable: true,
-  get(this: { readonly resultsBytes: Uint8Array }) {
-    const results = decodedResults.get(this.resultsBytes) ?? resultsOf(this.resultsBytes);
-    decodedResults.set(this.resultsBytes, results);
-    return results;
-  },
-};
-
 /** Encodes the detail and truncates it at a character boundary, so that it remains valid UTF-8. */
 function cutDetail(detail: string): Uint8Array {
   const bytes = utf8(detail);
@@ -181,9 +104,9 @@ function cutDetail(detail: string): Uint8Array {
 export function encodeToClient(c: Context, m: ReplicaToClientMessage): Uint8Array {
   const w = c.writer.begin();
   switch (m.type) {
-    case "reply":
-      writeHeader(w, TAG.REPLY, c.clientEpoch);
-      writeReply(w, c, m.reply);
+    case "answers":
+      writeHeader(w, TAG.ANSWERS, c.clientEpoch);
+      writeAnswers(w, c, m.answers);
       break;
     case "refused":
       writeHeader(w, TAG.REFUSED, c.clientEpoch);
@@ -204,31 +127,6 @@ export function encodeToClient(c: Context, m: ReplicaToClientMessage): Uint8Arra
       w.raw(m.value);
   }
   return finishFrame(w, m.type, FRAME_BYTES_MAX);
-}
-
-/**
- * The length of the digest prefix that distinguishes the few bundles in flight. It fits into a number, so no string is
- * allocated.
- */
-const PREFIX_BYTES = 6;
-
-export const digestPrefix = (digest: Digest): number => Number.parseInt(digest.slice(0, 2 * PREFIX_BYTES), 16);
-
-/**
- * Returns the prefix of the bundle digest and the view of a REPLY, without decoding the rest. Returns undefined for any
- * other frame.
- */
-export function peekReply(frame: Uint8Array): { readonly prefix: number; readonly view: number } | undefined {
-  if (frame[1] !== TAG.REPLY || frame.length < HEADER_BYTES + 2 * DIGEST_BYTES + 8) return undefined;
-  const number = (at: number, bytes: number): number => {
-    let value = 0;
-    for (let i = at; i < at + bytes; i++) value = value * 0x100 + (frame[i] ?? 0);
-    return value;
-  };
-  return {
-    prefix: number(HEADER_BYTES + DIGEST_BYTES, PREFIX_BYTES),
-    view: number(HEADER_BYTES + 2 * DIGEST_BYTES, 8),
-  };
 }
 
 function readRefused(r: Reader): ReplicaToClientMessage {
@@ -259,13 +157,8 @@ const REPLICA_FRAMES: ReadonlyMap<
   number,
   { readonly what: string; readonly read: (r: Reader, c: Context) => ReplicaToClientMessage }
 > = new Map([
-  [
-    TAG.REPLY as number,
-    {
-      what: "reply",
-      read: (r: Reader, c: Context): ReplicaToClientMessage => ({ type: "reply", reply: readReply(r, c) }),
-    },
-  ],
+  [TAG.ANSWERS as number, { what: "answers", read: readAnswers }],
+  [TAG.REPLY, { what: "reply", read: readSingleReply }],
   [TAG.REFUSED, { what: "refused", read: readRefused }],
   [TAG.EXECUTED, { what: "executed", read: readExecuted }],
   [TAG.CALL_RESULT, { what: "call-result", read: readCallResult }],

@@ -42,8 +42,8 @@ export function decodeBlock(c: Context, bytes: Uint8Array): Block {
     const certificate = r.flag("block certificate") ? readCommitCertificate(r, c) : undefined;
     const count = r.count("block results count", r.u16("block results count"), BATCH_BUNDLES_MAX, 2);
     const results: Uint8Array[][] = [];
-    // The results of a slot's timers end with a salt.
-    for (let i = 0; i < count; i++) results.push(readResults(r, c.parameters.bundleOperationsMax + 1));
+    // One timer and its salt always fit.
+    for (let i = 0; i < count; i++) results.push(readResults(r, Math.max(2, c.parameters.bundleOperationsMax)));
     const batch = header.batchDigest === NULL_DIGEST ? undefined : readBatchOf(r, c, header.batchDigest);
     return { header, batch, results, certificate };
   });

@@ -30,6 +30,7 @@ import {
   receipt,
   reply,
   stateReceipt,
+  answersWith,
 } from "../support/samples.ts";
 import { join } from "../support/mutate.ts";
 
@@ -443,11 +444,11 @@ describe("client frames", () => {
 });
 
 describe("replies", () => {
-  const frame = (change: Partial<typeof reply>): Uint8Array =>
-    codec.encodeToClient({ type: "reply", reply: { ...reply, ...change } });
+  const frame = (change: Partial<typeof reply>): Uint8Array => answersWith({ ...reply, ...change });
   const hashes = (count: number) => Array.from({ length: count }, () => new Uint8Array(32));
-  /** header 6, client, bundle digest, view, block header 176, outcome 112 */
-  const LEAF = 6 + 64 + 8 + 176 + 112;
+  /** header 6, view, outcome 112, attested leaves, count */
+  const HEADER = 6 + 8 + 112 + 4 + 2;
+  const LEAF = HEADER + 176 + 32;
   /** Nine results of 1 MiB announced. */
   const longResults = (good: Uint8Array, at: number): Uint8Array =>
     join(good.subarray(0, at), Uint8Array.of(0, 9), ...Array.from({ length: 9 }, () => Uint8Array.of(0, 0x10, 0, 0)));
@@ -462,11 +463,12 @@ describe("replies", () => {
       "more bytes than any frame",
       patch(new Uint8Array(FRAME_BYTES_MAX + 1), 0, 1, frame({})[1] ?? 0),
       "FRAME_TOO_LARGE",
-      /reply at byte 0: 33554433 bytes, at most 33554432/,
+      /answers at byte 0: 33554433 bytes, at most 33554432/,
     ],
-    ["a view of 2^53", patch(frame({}), 6 + 64, ...ABOVE_2_53), "FRAME_MALFORMED", /reply view at byte 70/],
-    ["a header seq of 2^53", patch(frame({}), 6 + 64 + 8, ...ABOVE_2_53), "FRAME_MALFORMED", /header seq at byte 78/],
-    ["an outcome seq of 2^53", patch(frame({}), LEAF - 112 + 8, ...ABOVE_2_53), "FRAME_MALFORMED", /outcome seq/],
+    ["a view of 2^53", patch(frame({}), 6, ...ABOVE_2_53), "FRAME_MALFORMED", /answers view at byte 6/],
+    ["more replies than it has bytes for", patch(frame({}), HEADER - 2, 255, 255), "FRAME_MALFORMED", /answers count/],
+    ["a header seq of 2^53", patch(frame({}), HEADER, ...ABOVE_2_53), "FRAME_MALFORMED", /header seq at byte 132/],
+    ["an outcome seq of 2^53", patch(frame({}), 6 + 8 + 8, ...ABOVE_2_53), "FRAME_MALFORMED", /outcome seq/],
     [
       "results above the limit of their sum",
       longResults(frame({}), LEAF + 9 + 32),
@@ -504,7 +506,7 @@ describe("replies", () => {
       "FRAME_TOO_LARGE",
       /result length .*: 4294967295, at most 1048576/,
     ],
-    ["a header time of 2^53", patch(frame({}), 6 + 64 + 8 + 40, ...ABOVE_2_53), "FRAME_MALFORMED", /header timestamp/],
+    ["a header time of 2^53", patch(frame({}), HEADER + 40, ...ABOVE_2_53), "FRAME_MALFORMED", /header timestamp/],
     ["ok 2", patch(sample("call-result"), 14, 2), "FRAME_MALFORMED", /call-result ok/],
     ["an executed slot of 0", patch(sample("executed"), 38, 0, 0, 0, 0, 0, 0, 0, 0), "FRAME_MALFORMED", /executed seq/],
     ["an executed slot of 2^53", patch(sample("executed"), 38, ...ABOVE_2_53), "FRAME_MALFORMED", /executed seq/],
@@ -542,7 +544,7 @@ describe("replies", () => {
     const one = [new Uint8Array((1 << 20) + 1)];
     const sum = Array.from({ length: 9 }, () => new Uint8Array(1 << 20));
     for (const results of [one, sum]) {
-      expect(() => codec.encodeToClient({ type: "reply", reply: { ...reply, results } })).toThrow(
+      expect(() => answersWith({ ...reply, results })).toThrow(
         expect.objectContaining({ code: "REQUEST_TOO_LARGE" }) as Error,
       );
       expect(() => codec.encodeBlock({ ...block, results: [results] })).toThrow(

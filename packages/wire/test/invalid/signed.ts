@@ -34,6 +34,7 @@ import {
   viewChangeBody,
   vote,
   votes,
+  answersWith,
 } from "../support/samples.ts";
 
 type Case = readonly [what: string, frame: Uint8Array, code: string, detail: RegExp];
@@ -421,8 +422,7 @@ describe("decision", () => {
 
 describe("outcome", () => {
   test("is refused inside a reply for its sender, seq and size", () => {
-    const frame = (o: Signed<SignedBody>): Uint8Array =>
-      codec.encodeToClient({ type: "reply", reply: { ...reply, outcome: o as typeof reply.outcome } });
+    const frame = (o: Signed<SignedBody>): Uint8Array => answersWith({ ...reply, outcome: o as typeof reply.outcome });
     const good = outcome(2);
     for (const [bad, detail] of [
       [sign({ ...good.body, sender: replicaId(4) }), /outcome sender/],

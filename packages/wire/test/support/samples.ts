@@ -154,7 +154,6 @@ const results = [Uint8Array.of(1, 5), Uint8Array.of(1, 0xc0)];
 const leaf = { leafIndex: 1, leafCount: 2, path: [new Uint8Array(32).fill(0x77)] };
 
 export const reply: Reply = {
-  client: bundle(1).client,
   bundleDigest: bundle(1).digest,
   view: view(3),
   header,
@@ -162,6 +161,12 @@ export const reply: Reply = {
   ...leaf,
   results,
 };
+/** Returns the frame in which a replica sends this reply alone. */
+export const answersWith = (one: Reply): Uint8Array =>
+  codec.encodeToClient({
+    type: "answers",
+    answers: { view: one.view, outcome: one.outcome, attestedLeaves: 2, replies: [one] },
+  });
 export const block: Block = { header, batch, results: [results, results], certificate: commitCertificate };
 export const receipt: BundleReceipt = {
   version: 1,
@@ -334,7 +339,8 @@ export const frames: readonly Sample[] = [
     decode: codec.decodeClient,
     freeFrom: 21,
   },
-  { name: "reply", bytes: codec.encodeToClient({ type: "reply", reply }), decode: codec.decodeToClient },
+  { name: "reply", bytes: codec.encodeSingleReply(bundle(1).client, reply), decode: codec.decodeToClient },
+  { name: "answers", bytes: answersWith(reply), decode: codec.decodeToClient },
   {
     name: "refused",
     bytes: codec.encodeToClient({ type: "refused", bundleDigest: batch.digest, code: "OVERLOADED", detail: "later" }),

@@ -15,7 +15,6 @@ import {
   type BlockHeader,
   type Bundle,
   type Checkpoint,
-  type ClientId,
   type ClientMessage,
   type CommitCertificate,
   type Digest,
@@ -27,7 +26,7 @@ import {
   type PrePrepare,
   type Receipt,
   type ReplicaToClientMessage,
-  type Reply,
+  type Answers,
   type Signed,
   type StableCheckpoint,
   type StateMessage,
@@ -351,19 +350,18 @@ const arbLeaf = fc.integer({ min: 1, max: 40 }).chain((leafCount) =>
   }),
 );
 
-const arbReply: Arb<Reply> = fc
+const arbAnswers: Arb<Answers> = fc
   .tuple(
-    record({
-      client: arbDigest.map((d) => d as string as ClientId),
-      bundleDigest: arbDigest,
-      view: arbView,
-      header: arbHeader,
-      outcome: arbOutcome,
-    }),
-    arbLeaf,
-    arbResults(0, 6),
+    record({ view: arbView, outcome: arbOutcome }),
+    arbHeader,
+    fc.option(fc.integer({ min: 1, max: 40 }), { nil: undefined }),
+    fc.array(fc.tuple(arbDigest, arbLeaf, arbResults(0, 6)), { maxLength: 3 }),
   )
-  .map(([fields, leaf, results]) => ({ ...fields, ...leaf, results }));
+  .map(([shared, header, attestedLeaves, replies]) => ({
+    ...shared,
+    attestedLeaves,
+    replies: replies.map(([bundleDigest, leaf, results]) => ({ bundleDigest, ...shared, header, ...leaf, results })),
+  }));
 
 /** Without lone surrogates: those do not survive UTF-8. */
 const arbText = fc.string({ unit: "grapheme", maxLength: 60 });
@@ -371,7 +369,7 @@ const arbText = fc.string({ unit: "grapheme", maxLength: 60 });
 export const arbToClient: {
   readonly [T in ReplicaToClientMessage["type"]]: Arb<Extract<ReplicaToClientMessage, { type: T }>>;
 } = {
-  reply: arbReply.map((reply) => ({ type: "reply", reply })),
+  answers: arbAnswers.map((answers) => ({ type: "answers", answers })),
   refused: record({ type: fc.constant("refused" as const), bundleDigest: arbDigest, code: arbName, detail: arbText }),
   executed: record({
     type: fc.constant("executed" as const),

@@ -212,7 +212,7 @@ export class EngineCluster extends LogCluster<Crash["message"]> {
     const executed = executeBatch(seq, batch, NULL_DIGEST);
     const body = { type: "outcome", epoch: epoch(0), sender, seq, block: executed.hash } as const;
     const outcome = this.#codec.seal(body, this.#codec.unsigned(body), new Uint8Array(64));
-    for (const frame of executed.replies(this.#codec, outcome, this.status(sender).view)) {
+    for (const frame of executed.replies(this.#codec, outcome, this.status(sender).view, () => true)) {
       this.tally.replies.messages++;
       this.tally.replies.bytes += frame.length;
     }

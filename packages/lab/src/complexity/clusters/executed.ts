@@ -6,6 +6,7 @@ import {
   toHex,
   type Batch,
   type BlockHeader,
+  type Bundle,
   type Digest,
   type Outcome,
   type SeqNum,
@@ -21,8 +22,13 @@ export const RESULT: Uint8Array = encodeResult({ status: "ok", value: null });
 export interface Executed {
   readonly header: BlockHeader;
   readonly hash: Digest;
-  /** Returns the reply frames for the batch's clients, one per bundle. */
-  replies(codec: Pick<Codec, "encodeToClient">, outcome: Signed<Outcome>, view: View): readonly Uint8Array[];
+  /** Returns one frame for the client of each bundle. It has the results only if this replica `isAsked` for them. */
+  replies(
+    codec: Pick<Codec, "encodeToClient">,
+    outcome: Signed<Outcome>,
+    view: View,
+    isAsked: (bundle: Bundle) => boolean,
+  ): readonly Uint8Array[];
 }
 
 const hex = (bytes: Uint8Array): Digest => digest(toHex(bytes));
@@ -44,22 +50,19 @@ export function executeBatch(seq: SeqNum, batch: Batch | undefined, parent: Dige
   return {
     header,
     hash: blockHash(hasher, header),
-    replies: (codec, outcome, view) =>
-      bundles.map((bundle, leafIndex) =>
-        codec.encodeToClient({
-          type: "reply",
-          reply: {
-            client: bundle.client,
-            bundleDigest: bundle.digest,
-            view,
-            header,
-            outcome,
-            leafIndex,
-            leafCount: bundles.length,
-            path: tree.path(leafIndex),
-            results: results[leafIndex] ?? [],
-          },
-        }),
-      ),
+    replies: (codec, outcome, view, isAsked) =>
+      bundles.map((bundle, leafIndex) => {
+        const position = { leafIndex, leafCount: bundles.length, path: tree.path(leafIndex) };
+        const reply = {
+          bundleDigest: bundle.digest,
+          view,
+          header,
+          outcome,
+          ...position,
+          results: results[leafIndex] ?? [],
+        };
+        const answers = { view, outcome, attestedLeaves: bundles.length, replies: isAsked(bundle) ? [reply] : [] };
+        return codec.encodeToClient({ type: "answers", answers });
+      }),
   };
 }

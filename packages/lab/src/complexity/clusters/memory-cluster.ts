@@ -336,7 +336,11 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
       { type: "outcome" as const, epoch: epoch(0), sender: node.id, seq, block: executed.hash },
       "reply",
     );
-    for (const frame of executed.replies(this.codec, outcome, node.engine.status().view)) {
+    const { view } = node.engine.status();
+    const { largeBundleBytes } = this.#configOf(node.id).parameters;
+    const isAsked = ({ bytes }: Bundle): boolean =>
+      view % this.quorums.n === node.id || bytes.length > largeBundleBytes;
+    for (const frame of executed.replies(this.codec, outcome, view, isAsked)) {
       this.tally.replies.messages++;
       this.tally.replies.bytes += frame.length;
     }

@@ -1,6 +1,7 @@
 /** The costs of PBFT with signatures: the normal case, checkpoints and view changes. */
 import { DEFAULT_PARAMETERS, logWindowMax, quorums, REPLICAS_MAX, votesPerFrameMax } from "@narses/core";
 import {
+  BARE_ANSWER_BYTES,
   batchBytes,
   type BatchShape,
   bundleBytes,
@@ -90,7 +91,15 @@ export function normalCase(n: number, shape: BatchShape, depth = 1): NormalCase 
       made: bundles,
       checked: n * bundles,
     },
-    replies: { messages: n * bundles, bytes: n * replyBytes(shape), made: n, checked: 0 },
+    // Every replica sends its outcome, and those that were sent a bundle add its results.
+    replies: {
+      messages: n * bundles,
+      bytes:
+        n * bundles * BARE_ANSWER_BYTES +
+        sum(replyBytes(shape).map((bytes, i) => (isLarge(sizes[i] ?? 0) ? n : 1) * bytes)),
+      made: n,
+      checked: 0,
+    },
     // A single replica only executes. With Q = 2, a backup's own PREPARE completes its certificate, which saves a
     // delay.
     delays: n === 1 ? 2 : strong === 2 ? 4 : 5,

@@ -50,15 +50,19 @@ export const sum = (numbers: readonly number[]): number => numbers.reduce((total
 export const batchBytes = ({ bundles, payloadBytes }: BatchShape): number =>
   HEADER + 10 + sum(bundles.map((operations) => 4 + bundleBytes(operations, payloadBytes)));
 
-/** Returns the total number of hashes in the audit paths of all leaves of an RFC 6962 tree. */
-export function pathHashes(leaves: number): number {
+/** Returns the number of hashes in the audit path of one leaf of an RFC 6962 tree. */
+export function pathHashes(leaf: number, leaves: number): number {
   if (leaves <= 1) return 0;
   const left = 2 ** Math.ceil(Math.log2(leaves) - 1);
-  return pathHashes(left) + pathHashes(leaves - left) + leaves;
+  return 1 + (leaf < left ? pathHashes(leaf, left) : pathHashes(leaf - left, leaves - left));
 }
 
-/** Returns the total size of one replica's replies to all bundles of a batch. */
-export const replyBytes = ({ bundles, resultBytes }: BatchShape): number =>
-  bundles.length * (HEADER + 2 * DIGEST + 8 + BLOCK_HEADER_BYTES + OUTCOME_BYTES + 9 + 2) +
-  pathHashes(bundles.length) * DIGEST +
-  sum(bundles) * (4 + resultBytes);
+/** The size of an answer without results, which holds only a replica's signed outcome. */
+export const BARE_ANSWER_BYTES: number = HEADER + 8 + OUTCOME_BYTES + 4 + 2;
+
+/** Returns what the results of each bundle add to an answer. */
+export const replyBytes = ({ bundles, resultBytes }: BatchShape): readonly number[] =>
+  bundles.map(
+    (operations, leaf) =>
+      BLOCK_HEADER_BYTES + DIGEST + 9 + pathHashes(leaf, bundles.length) * DIGEST + 2 + operations * (4 + resultBytes),
+  );
