@@ -1,5 +1,5 @@
 /**
- * Defines the Byzantine baseline: four validators of CometBFT 0.38 with its built-in key-value application. Votes are
+ * Defines the Byzantine baseline: four validators of CometBFT with its built-in key-value application. Votes are
  * signed and durable. Transactions are not signed.
  */
 import { execFileSync } from "node:child_process";

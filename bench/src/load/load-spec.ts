@@ -10,6 +10,15 @@ export interface OpenRequest {
   readonly bundlesInFlight: number;
 }
 
+export interface UsersRequest {
+  /** The address of the gateway. */
+  readonly url: string;
+  readonly cluster: ClusterConfig;
+  readonly clients: number;
+  /** The users who share the work of one client. */
+  readonly usersPerClient: number;
+}
+
 export interface FollowRequest {
   readonly cluster: ClusterConfig;
   /** The number of mirrors, which replace the earlier ones. Each has its own key and connections. */

@@ -3,7 +3,7 @@
  * Narses.
  */
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "@narses/cli";
@@ -11,7 +11,7 @@ import { NarsesError } from "@narses/core";
 import type { Child } from "./ipc.ts";
 import type { LoadReport, LoadRequest, PeerRequest } from "./load-spec.ts";
 import type { Program } from "./program.ts";
-import type { Sample } from "./sample.ts";
+import { usedBy, type Sample } from "./sample.ts";
 import { loadChild, usageOf, type Measurement, type Samples } from "./stage.ts";
 import { COLD_TURNS } from "./warm-up.ts";
 
@@ -161,26 +161,7 @@ export class PeerCluster {
 
   async #sample(): Promise<Samples> {
     const client = await this.#load.call<Sample>("sample");
-    const servers = this.#servers.map(({ pid }) => usedBy(pid) ?? { cpuUs: NaN, rssBytes: NaN });
+    const servers = this.#servers.map(({ pid }) => usedBy(pid));
     return { client, servers, mainThreadsUs: [NaN] };
-  }
-}
-
-/** The length of a tick in Linux's process accounting, as current kernels report it. */
-const TICK_US = 10_000;
-const PAGE_BYTES = 4_096;
-
-/** Reads a process's CPU time and memory from /proc. Returns undefined if that fails. */
-function usedBy(pid: number | undefined): Sample | undefined {
-  try {
-    // The program's name is in parentheses and may contain any character.
-    const afterName = readFileSync(`/proc/${pid}/stat`, "utf8")
-      .replace(/^.*\) /s, "")
-      .split(" ");
-    const [user, system, pages] = [afterName[11], afterName[12], afterName[21]].map(Number);
-    if (user === undefined || system === undefined || pages === undefined) return undefined;
-    return { cpuUs: (user + system) * TICK_US, rssBytes: pages * PAGE_BYTES };
-  } catch {
-    return undefined;
   }
 }

@@ -39,3 +39,23 @@ export function endedChildrenUs(): number {
   // These two fields count hundredths of a second.
   return 1e4 * (Number(fields[13]) + Number(fields[14]));
 }
+
+/** The length of a tick in Linux's process accounting, as current kernels report it. */
+const TICK_US = 10_000;
+const PAGE_BYTES = 4_096;
+const UNKNOWN: Sample = { cpuUs: NaN, rssBytes: NaN };
+
+/** Reads a process's CPU time and memory from /proc. Both are NaN if that fails. */
+export function usedBy(pid: number | undefined): Sample {
+  try {
+    // The program's name is in parentheses and may contain any character.
+    const afterName = readFileSync(`/proc/${pid}/stat`, "utf8")
+      .replace(/^.*\) /s, "")
+      .split(" ");
+    const [user, system, pages] = [afterName[11], afterName[12], afterName[21]].map(Number);
+    if (user === undefined || system === undefined || pages === undefined) return UNKNOWN;
+    return { cpuUs: (user + system) * TICK_US, rssBytes: pages * PAGE_BYTES };
+  } catch {
+    return UNKNOWN;
+  }
+}

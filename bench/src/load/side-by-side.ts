@@ -1,4 +1,4 @@
-/** Runs `bench peers`, in which PBFT, Raft, etcd and CometBFT take turns under the same three loads. */
+/** Runs `bench peers`, in which PBFT, Raft, etcd and CometBFT take turns under the same loads. */
 import { median, type Metric, type Outcome, type Table } from "@narses/lab";
 import { COMET_BFT } from "./cometbft.ts";
 import { ETCD } from "./etcd.ts";
@@ -8,6 +8,7 @@ import { BASELINES, ratiosOfRounds } from "./ratios.ts";
 import { FIGURES, warmUpSection, type Rounds, type Turn } from "./rounds.ts";
 import { CLIENTS, onRaft, openStage, saturating, shapeOf, type BenchOptions, type Shape } from "./shapes.ts";
 import { takeTurns, type Contender } from "./turns.ts";
+import { USERS_PER_CLIENT } from "./web-users.ts";
 
 const PBFT = "Narses PBFT";
 const TURN_MS = 1_000;
@@ -16,6 +17,9 @@ interface Load {
   readonly name: string;
   readonly clients: number;
   readonly inFlight: number;
+  readonly throughGateway?: boolean;
+  /** The length of a turn, if the default would give each user too few operations. */
+  readonly turnMs?: number;
   /** The first row also gives the ratio of PBFT to etcd. */
   readonly rows: readonly [keyof Turn, ...(keyof Turn)[]];
 }
@@ -33,7 +37,16 @@ const saturated = (name: string, { inFlight }: Shape, rows: Load["rows"]): Load 
 const UNBUNDLED = shapeOf(4, 1, 128);
 const BUNDLED = shapeOf(4, 100, 128);
 const SINGLE: Load = { name: "one at a time", clients: 1, inFlight: 1, rows: ["p50", "p99", "cpuUs"] };
-const ALONE = saturated("each signed alone", UNBUNDLED, ["rate", "p50", "cpuUs", "mainThreadUs"]);
+const ALONE_ROWS: Load["rows"] = ["rate", "p50", "cpuUs", "mainThreadUs"];
+const ALONE = saturated("eight keys, each operation signed alone", UNBUNDLED, ALONE_ROWS);
+const USERS = CLIENTS * UNBUNDLED.inFlight;
+const OF_USERS = { clients: USERS, inFlight: 1, rows: ALONE_ROWS, turnMs: 2 * TURN_MS };
+const DIRECT: Load = { ...OF_USERS, name: `${USERS} users with their own connections` };
+const WEB: Load = {
+  ...OF_USERS,
+  name: `${USERS_PER_CLIENT * USERS} users through a gateway, ${USERS} in flight`,
+  throughGateway: true,
+};
 const BUNDLES = saturated("bundles of 100", BUNDLED, ["rate", "cpuUs", "mainThreadUs", "rssMb"]);
 
 function systemsOf({ program, onlyRatios, baseline: checkout }: BenchOptions): { systems: Systems; notes: string[] } {
@@ -70,7 +83,7 @@ async function measure(
     }
     const measured: Measured[] = [];
     for (const load of loads) {
-      const request = { ...saturating({ ...shape, inFlight: load.inFlight }), durationMs: TURN_MS };
+      const request = { ...saturating({ ...shape, inFlight: load.inFlight }), durationMs: load.turnMs ?? TURN_MS };
       const plan = { ...load, request, isFirst: measured.length === 0, runsAlone: true };
       measured.push({ ...load, rounds: await takeTurns(running, plan, options) });
     }
@@ -100,7 +113,7 @@ export async function sideBySide(options: BenchOptions): Promise<Outcome> {
   const { systems, notes } = systemsOf(options);
   // Lone operations come first. They take the most slots, so they warm up the code that runs once per slot.
   const measured = [
-    ...(await measure(systems, UNBUNDLED, [SINGLE, ALONE], options)),
+    ...(await measure(systems, UNBUNDLED, [SINGLE, ALONE, DIRECT, WEB], options)),
     ...(await measure(systems, BUNDLED, [BUNDLES], options)),
   ].reverse();
   const all = measured.map(({ rounds }) => rounds);

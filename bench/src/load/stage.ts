@@ -9,9 +9,10 @@ import { createHomes, type Homes } from "./homes.ts";
 import { Child } from "./ipc.ts";
 import type { LoadReport, LoadRequest, OpenRequest } from "./load-spec.ts";
 import { argumentsOf, type Program } from "./program.ts";
-import { mainThreadUs, type ReplicaSample, type Sample } from "./sample.ts";
+import { mainThreadUs, usedBy, type ReplicaSample, type Sample } from "./sample.ts";
 import type { Variant } from "./variant.ts";
 import { COLD_TURNS } from "./warm-up.ts";
+import { startWebUsers, stopWebUsers, type WebUsers } from "./web-users.ts";
 
 /** For each replica, the longest wait for all connections between replicas, and the pause between two looks. */
 const MESH_MS = 4_000;
@@ -55,11 +56,15 @@ export class Stage {
   readonly load: Child;
   readonly coldTurns: number;
   readonly #bundlesInFlight: number;
+  readonly #variant: Variant | undefined;
+  /** Present while the clients are users behind a gateway, which then counts as a server. */
+  #web: WebUsers | undefined;
 
   private constructor({ n, engine, program, variant, bundlesInFlight }: StageOptions, homes: Homes) {
     this.n = n;
     this.coldTurns = engine === "raft" ? COLD_TURNS.jit : COLD_TURNS.pbft;
     this.#bundlesInFlight = bundlesInFlight;
+    this.#variant = variant;
     this.homes = homes;
     this.load = loadChild(program, variant);
     this.replicas = homes.homes.map((home, id) => replicaChild(program, id, home, variant));
@@ -80,14 +85,16 @@ export class Stage {
   }
 
   /** Replaces the clients. */
-  async connect(clients: number): Promise<void> {
+  async connect(clients: number, throughGateway = false): Promise<void> {
     const request: OpenRequest = { cluster: this.homes.cluster, clients, bundlesInFlight: this.#bundlesInFlight };
     await this.load.call("close");
-    await this.load.call("open", request);
+    await this.#endWeb();
+    if (throughGateway) this.#web = await startWebUsers(this.homes, clients, this.#variant);
+    else await this.load.call("open", request);
   }
 
   run(request: LoadRequest): Promise<LoadReport> {
-    return this.load.call<LoadReport>("run", request);
+    return (this.#web?.users ?? this.load).call<LoadReport>("run", request);
   }
 
   /** Runs the load between two samples of every running process. */
@@ -100,13 +107,19 @@ export class Stage {
 
   /** Suspends or continues all processes. */
   signal(signal: "SIGSTOP" | "SIGCONT"): void {
-    for (const child of [...this.replicas, this.load]) child.signal(signal);
+    for (const child of [...this.replicas, this.load, ...Object.values({ ...this.#web })]) child.signal(signal);
   }
 
   async close(): Promise<void> {
     this.signal("SIGCONT");
+    await this.#endWeb();
     await Promise.all([this.load, ...this.replicas].map((child) => child.end()));
     rmSync(this.homes.directory, { recursive: true, force: true });
+  }
+
+  async #endWeb(): Promise<void> {
+    if (this.#web !== undefined) await stopWebUsers(this.#web);
+    this.#web = undefined;
   }
 
   get #running(): readonly Child[] {
@@ -127,10 +140,12 @@ export class Stage {
 
   async #sample(): Promise<Samples> {
     const [client, ...servers] = await Promise.all([
-      this.load.call<Sample>("sample"),
+      (this.#web?.users ?? this.load).call<Sample>("sample"),
       ...this.#running.map((replica) => replica.call<ReplicaSample>("sample")),
     ]);
-    return { client, servers, mainThreadsUs: this.#running.map(({ pid }) => mainThreadUs(pid)) };
+    const gateway = this.#web === undefined ? [] : [usedBy(this.#web.gateway.pid)];
+    const mainThreadsUs = this.#running.map(({ pid }) => mainThreadUs(pid));
+    return { client, servers: [...servers, ...gateway], mainThreadsUs };
   }
 }
 

@@ -19,8 +19,8 @@ const TINY_TURN_MS = 300;
 export interface Contender {
   /** One of `COLD_TURNS`. */
   readonly coldTurns: number;
-  /** Replaces the clients. */
-  connect(clients: number): Promise<void>;
+  /** Replaces the clients. A system that has no gateway connects them directly. */
+  connect(clients: number, throughGateway?: boolean): Promise<void>;
   measure(request: LoadRequest): Promise<Measurement>;
   signal(signal: "SIGSTOP" | "SIGCONT"): void;
   close(): Promise<void>;
@@ -36,6 +36,8 @@ export interface TurnPlan {
   readonly runsAlone: boolean;
   /** The number of new clients. By default, the clusters keep theirs. */
   readonly clients?: number;
+  /** Each client stands for users with keys of their own, behind a gateway. */
+  readonly throughGateway?: boolean;
 }
 
 function turnOf({ load, usage }: Measurement): Turn {
@@ -59,7 +61,7 @@ const costOf = ({ cpuUs, rate }: Turn): number => (Number.isNaN(cpuUs) ? 1e6 / r
 /** Warms the systems up and measures them in rounds. A system that fails drops out, and the others continue. */
 export async function takeTurns(
   systems: ReadonlyMap<string, Contender>,
-  { name: load, request, isFirst, runsAlone, clients }: TurnPlan,
+  { name: load, request, isFirst, runsAlone, clients, throughGateway }: TurnPlan,
   options: BenchOptions,
 ): Promise<Rounds> {
   const rounds = new Rounds(load);
@@ -81,7 +83,8 @@ export async function takeTurns(
     );
 
   const names = [...systems.keys()];
-  if (clients !== undefined) for (const name of names) await attempt(name, (system) => system.connect(clients));
+  if (clients !== undefined)
+    for (const name of names) await attempt(name, (system) => system.connect(clients, throughGateway));
 
   options.progress(`${load}: warming up`);
   const fewestTurns = new Map([...systems].map(([name, { coldTurns }]) => [name, isFirst ? coldTurns : coldTurns / 2]));
