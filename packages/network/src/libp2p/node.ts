@@ -2,7 +2,6 @@
 import { yamux } from "@chainsafe/libp2p-yamux";
 import { noise } from "@chainsafe/libp2p-noise";
 import type { ConnectionGater, Ed25519PrivateKey, Libp2p, Transport } from "@libp2p/interface";
-import { webSockets } from "@libp2p/websockets";
 import { NarsesError, type Logger } from "@narses/core";
 import { createLibp2p } from "libp2p";
 import { noiseCrypto } from "#noise-crypto";
@@ -10,7 +9,7 @@ import { tcpTransport } from "#tcp";
 import { describe, reset, settledWithin } from "../connections/describe.ts";
 import { guarded, joined, STREAMS_PER_CONNECTION_MAX } from "./guard.ts";
 import { withSocketsClosed } from "./sockets.ts";
-import { bounded } from "./websockets.ts";
+import { webSocketTransport } from "./websockets.ts";
 import type { NetworkLimits } from "../limits.ts";
 
 /** `stopNode` waits up to `FLUSH_MS` for queues to empty, then up to `STOP_MS` for libp2p. */
@@ -45,7 +44,7 @@ export async function createNode(options: NodeOptions): Promise<Libp2p> {
     inboundSocketInactivityTimeout: inactivityMs,
     outboundSocketInactivityTimeout: inactivityMs,
   });
-  const websocket = bounded(webSockets({ inboundHandshakeTimeout: limits.dialMs }), limits);
+  const websocket = await webSocketTransport(options.listen, limits);
   const node = await createLibp2p({
     privateKey: options.privateKey,
     addresses: { listen: [...options.listen] },

@@ -3,7 +3,8 @@
  * 100 MiB, and leaves errors without a listener, which ends the process.
  */
 import type { Server, Socket } from "node:net";
-import type { AbortOptions, Listener, Transport } from "@libp2p/interface";
+import { transportSymbol, type AbortOptions, type Listener, type Transport } from "@libp2p/interface";
+import type { WebSocketsComponents } from "@libp2p/websockets";
 import { ignore } from "../connections/describe.ts";
 import { WEBSOCKET_MESSAGE_BYTES_MAX, type NetworkLimits } from "../limits.ts";
 
@@ -81,13 +82,46 @@ function closeLateWebSockets(transport: Transport & { [CONNECT]?: Connect }): vo
     });
 }
 
-/** Wraps the websocket transport. */
-export function bounded<C>(create: (components: C) => Transport, limits: NetworkLimits): (components: C) => Transport {
+function bounded<C>(create: (components: C) => Transport, limits: NetworkLimits): (components: C) => Transport {
   return (components) => {
     const transport = create(components);
     closeLateWebSockets(transport);
     const createListener = transport.createListener.bind(transport);
     transport.createListener = (options) => boundListener(createListener(options) as WebSocketListener, limits);
     return transport;
+  };
+}
+
+type Create = (components: WebSocketsComponents) => Transport;
+
+const isWebSocket = (address: { toString(): string }): boolean =>
+  /\/tcp\/\d+\/(?:tls\/(?:sni\/[^/]+\/)?)?wss?(?:\/|$)/.test(address.toString());
+
+async function load(limits: NetworkLimits): Promise<Create> {
+  const { webSockets } = await import("@libp2p/websockets");
+  return bounded(webSockets({ inboundHandshakeTimeout: limits.dialMs }), limits);
+}
+
+/**
+ * Returns the bounded websocket transport. Most processes never use it, so one that does not listen for websockets
+ * loads it only when it dials the first.
+ */
+export async function webSocketTransport(listen: readonly string[], limits: NetworkLimits): Promise<Create> {
+  if (listen.some(isWebSocket)) return load(limits);
+  return (components) => {
+    let loaded: Promise<Transport> | undefined;
+    return {
+      [transportSymbol]: true,
+      [Symbol.toStringTag]: "@libp2p/websockets",
+      dialFilter: (addresses) => addresses.filter(isWebSocket),
+      listenFilter: () => [],
+      createListener() {
+        throw new TypeError("this node was not created to listen for websockets");
+      },
+      async dial(address, options) {
+        loaded ??= load(limits).then((create) => create(components));
+        return (await loaded).dial(address, options);
+      },
+    };
   };
 }
