@@ -207,10 +207,8 @@ export async function openWithKey(
   given: SigningKey | undefined,
 ): Promise<Connection> {
   const cluster = opening.cluster ?? (await readCluster(flags));
-  const [{ connect, Epochs: EpochList }, { createClientTransport }] = await Promise.all([
-    import("@narses/client"),
-    import("@narses/network"),
-  ]);
+  const { connect, Epochs: EpochList } = await import("@narses/client");
+  const { createClientTransport } = await import("@narses/network");
   // Dial the latest known epoch, because all replicas of the first may have been replaced.
   const { clusterId, first, current } = new EpochList(cluster);
   const { key, isReplica } =

@@ -3,12 +3,12 @@
  * Third-party JavaScript goes into the bundle. Packages with native parts stay outside, as `dependencies` of the root
  * package.json.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { nodeRefusal } from "../bin/node-refusal.js";
 import { DirectImports } from "./direct.mjs";
+import { finishedFiles } from "./finish.mjs";
 
 /** The root of the checkout or of the installed package. */
 export const root = fileURLToPath(new URL("../../../", import.meta.url));
@@ -100,27 +100,22 @@ const ours = (sources, outdir, modules) => ({
     onLoad({ filter: /[\\/]mortice[\\/]dist[\\/]src[\\/]node\.js$/ }, ({ path }) => ({
       contents: `import { BroadcastChannel } from "node:worker_threads";\n${readFileSync(path, "utf8")}`,
     }));
+    // An `import` of this module evaluates all its exports, and its `WebSocket` loads Node's whole HTTP client.
+    onResolve({ filter: /^node:http$/ }, ({ path, kind }) =>
+      kind === "import-statement" ? { path, namespace: "built-in", sideEffects: false } : undefined,
+    );
+    onLoad({ filter: /./, namespace: "built-in" }, ({ path }) => ({
+      contents: `module.exports = process.getBuiltinModule(${JSON.stringify(path)});`,
+    }));
     const imports = new DirectImports(root);
     onLoad({ filter: /\.ts$/ }, ({ path }) => {
       const text = sources.get(path);
       return text === undefined
         ? undefined
-        : { contents: withSourceUrl(path, imports.rewrite(text), outdir, modules), loader: "ts" };
+        : { contents: withSourceUrl(path, imports.rewrite(text, path), outdir, modules), loader: "ts" };
     });
   },
 });
-
-/**
- * Bundled CommonJS code loads Node's modules with `require`. `import.meta` is empty once a user has bundled these files
- * as CommonJS. Each file refuses an older Node, because any of them may be the first to run.
- */
-const BANNER = [
-  'import { createRequire as requireFrom } from "node:module";',
-  'import { pathToFileURL as urlOfBundle } from "node:url";',
-  "const BUNDLE_URL = import.meta.url ?? urlOfBundle(__filename).href;",
-  "const require = requireFrom(BUNDLE_URL);",
-  `{ const refusal = (${nodeRefusal})(); if (refusal !== undefined) throw new Error(refusal); }`,
-].join(" ");
 
 /**
  * Bundles for Node into the flat directory `outdir`, and returns esbuild's metafile. `entries` maps file names to
@@ -129,7 +124,7 @@ const BANNER = [
 export async function bundleForNode(outdir, entries, names = {}) {
   const sources = readSources();
   const entryPoints = { ...entries, ...modulesOf(sources) };
-  const { metafile } = await build({
+  const result = await build({
     absWorkingDir: root,
     entryPoints,
     outdir,
@@ -147,11 +142,13 @@ export async function bundleForNode(outdir, entries, names = {}) {
     // No `keepNames`: it defines the name of a closure each time one is made.
     legalComments: "none",
     metafile: true,
-    banner: { js: BANNER },
+    write: false,
     plugins: [ours(sources, outdir, entryPoints)],
     logLevel: "silent",
   });
-  return metafile;
+  const entryFiles = Object.keys(entryPoints).map((name) => `${name}.js`);
+  for (const [name, text] of await finishedFiles(result, entryFiles)) writeFileSync(join(outdir, name), text);
+  return result.metafile;
 }
 
 /** Bundles the entries that browsers may load. An import of a Node module fails the build. */

@@ -16,6 +16,7 @@ const ALSO = [
   "packages/narses/bin/node-refusal.js",
   "packages/narses/build/bundle.mjs",
   "packages/narses/build/direct.mjs",
+  "packages/narses/build/finish.mjs",
   "package.json",
   "node_modules/.modules.yaml",
 ];

@@ -1,7 +1,8 @@
 /**
  * Rewrites imports so that they lead to the module that defines a name, and not to the entry of its package. A command
  * that only reads a cluster file then loads no libp2p. The bundler cannot do this alone, because it keeps together
- * everything that the different programs use of one entry.
+ * everything that the different programs use of one entry. The asynchronous functions of the main entry load their
+ * modules only when they are called.
  */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -12,13 +13,31 @@ const STAR = /^export \* from "([^"]+)";/gm;
 const IMPORT = /\bimport \{([^{}]*)\} from "(@narses\/[^"]+|narses(?:\/\w+)*)"/g;
 /** Marks the end of a file's imports. Text that looks like an import after it belongs to a template or a comment. */
 const FIRST_DECLARATION = /^(?:export )?(?:const|let|function|async|class) /m;
-const LATER = /\bconst \{ (\w+) \} = await import\("(@narses\/[^"]+|narses(?:\/\w+)*)"\)/g;
+const LATER = /\bconst \{([\w\s,:]+)\} =\s+await import\("(@narses\/[^"]+|narses(?:\/\w+)*)"\)/g;
+/** The entry `narses`. Most programs that import it call few of its functions, and some only define an application. */
+const MAIN_ENTRY = /[\\/]packages[\\/]narses[\\/]src[\\/](?:index|vocabulary)\.ts$/;
 
 const listed = (names) =>
   names
     .split(",")
     .map((name) => name.trim())
     .filter((name) => name !== "" && !name.startsWith("type "));
+
+const lineBreaksOf = (text) => "\n".repeat(text.split("\n").length - 1);
+
+/**
+ * Returns the text of a function that loads `module` when it is first called. Only an asynchronous function can wait for
+ * that, so the result is undefined for any other export.
+ */
+function loadedOnCall(name, module) {
+  const declaration = new RegExp(`^export (?:async function(\\*?) ${name}\\b|const ${name} = async\\b)`, "m");
+  const found = declaration.exec(readFileSync(module, "utf8"));
+  if (found === null) return undefined;
+  const call = `(await import(${JSON.stringify(module)})).${name}(...args)`;
+  return found[1] === "*"
+    ? `export async function* ${name}(...args) { return yield* ${call}; }`
+    : `export async function ${name}(...args) { return ${call}; }`;
+}
 
 export class DirectImports {
   #root;
@@ -29,26 +48,36 @@ export class DirectImports {
     this.#root = root;
   }
 
-  /** Returns the source `text` with direct imports. Every line keeps its number. */
-  rewrite(text) {
+  /** Returns the source `text` of the file `path` with direct imports. Every line keeps its number. */
+  rewrite(text, path) {
     const importsEnd = FIRST_DECLARATION.exec(text)?.index ?? text.length;
     return text
       .replace(IMPORT, (found, names, entry, offset) => {
         if (offset > importsEnd) return found;
-        const byModule = new Map();
-        for (const name of listed(names)) {
-          const module = this.#moduleOf(this.#sourceOf(entry), name.split(" ")[0]);
-          byModule.set(module, [...(byModule.get(module) ?? []), name]);
-        }
-        const imports = [...byModule].map(
+        const imports = this.#byModule(entry, names).map(
           ([module, own]) => `import { ${own.join(", ")} } from ${JSON.stringify(module)}`,
         );
-        return imports.join("; ") + "\n".repeat(names.split("\n").length - 1);
+        return imports.join("; ") + lineBreaksOf(found);
       })
-      .replace(LATER, (_, name, entry) => {
-        const module = this.#moduleOf(this.#sourceOf(entry), name);
-        return `const { ${name} } = await import(${JSON.stringify(module)})`;
+      .replace(LATER, (found, names, entry) => {
+        const imports = this.#byModule(entry, names).map(
+          ([module, own]) => `const { ${own.join(", ")} } = await import(${JSON.stringify(module)})`,
+        );
+        return imports.join("; ") + lineBreaksOf(found);
+      })
+      .replace(NAMED, (found, names, entry) => {
+        if (!MAIN_ENTRY.test(path) || !OWN.test(entry)) return found;
+        const exports = this.#byModule(entry, names).flatMap(([module, own]) =>
+          own.map((name) => loadedOnCall(name, module) ?? `export { ${name} } from ${JSON.stringify(module)};`),
+        );
+        return exports.join(" ") + lineBreaksOf(found);
       });
+  }
+
+  /** Returns pairs of a module and those of the listed `names` of `entry` that it defines. */
+  #byModule(entry, names) {
+    const source = this.#sourceOf(entry);
+    return [...Map.groupBy(listed(names), (name) => this.#moduleOf(source, name.split(/[ :]/)[0]))];
   }
 
   /** Follows the re-exports of `name` from the file `source`, and returns the last file. */

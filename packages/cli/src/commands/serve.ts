@@ -6,10 +6,8 @@ import type { Application, ClusterConfig } from "@narses/core";
 import {
   checkExposure,
   isLoopback,
-  KeyJournal,
   OwnToken,
   readTokenFile,
-  startGateway,
   strangersMayRead,
   strangersMaySubmit,
   tokenAdvice,
@@ -119,6 +117,7 @@ async function announce({ output, signal }: CommandContext, flags: ServeFlags, r
 }
 
 async function serve(context: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
+  const { KeyJournal, startGateway } = await import("@narses/gateway");
   const { signerOf } = await import("../gateway-signer.ts");
   const { signal } = context;
   const { note } = context.output;

@@ -388,7 +388,7 @@ type Paths = Pick<CreatedCluster, "clusterPath" | "adminKeyPath" | "homes">;
  * const replicas = await Promise.all(homes.map((home) => startReplica({ home, app })));
  * ```
  */
-export function createCluster(directory: string, options: CreateClusterOptions = {}): Promise<CreatedCluster> {
+export async function createCluster(directory: string, options: CreateClusterOptions = {}): Promise<CreatedCluster> {
   return createClusterWith(directory, options, { names: [], write: () => undefined });
 }
 
