@@ -12,6 +12,9 @@ const GROUPED: Readonly<Record<DecimalMark, RegExp>> = {
   ",": /^\d{1,3}(?:\.\d{3})+(?:,\d+)?$/,
 };
 
+/** A fast path for the usual amount, such as 12.50. */
+const WITH_CENTS = /^\d+\.\d\d$/;
+
 /** Returns the decimal mark if this text alone determines it. */
 function provenMark(digits: string): DecimalMark | undefined {
   if (GROUPED["."].test(digits) && (digits.includes(".") || digits.split(",").length > 2)) return ".";
@@ -26,7 +29,7 @@ export class DecimalMarks {
   readonly #marks = new Set<DecimalMark>();
 
   add(amount: string): void {
-    const mark = provenMark(amount.replace(SPACES, "").replace(/[^\d.,]/g, ""));
+    const mark = WITH_CENTS.test(amount) ? "." : provenMark(amount.replace(SPACES, "").replace(/[^\d.,]/g, ""));
     if (mark !== undefined) this.#marks.add(mark);
   }
 
@@ -60,6 +63,7 @@ export function plainDecimal(
   text: string,
   { mark, pointIsPlain }: { readonly mark: () => DecimalMark | undefined; readonly pointIsPlain: boolean },
 ): PlainDecimal {
+  if (WITH_CENTS.test(text)) return { text };
   const digits = text.replace(SPACES, "");
   if (!/^\d*[.,][\d.,]*$/.test(digits)) return { text: digits };
   const decimal = provenMark(digits) ?? mark();

@@ -16,6 +16,7 @@ import { accountsIn, isIssuance, orderIdOf, shortDigest } from "./plan.ts";
 const RUN_LENGTH_MAX = 48;
 /** A table with ids may have a payer for each row, and this many of them are enough to find it again. */
 const TABLE_PAYERS_MAX = 8;
+const LINES_HASHED_AT_ONCE = 1_000;
 
 /** @throws CommandError RUN_MISSING */
 export function requireRun(name = ""): string {
@@ -31,7 +32,9 @@ export function requireRun(name = ""): string {
 /** Sorts the texts in place, and hashes them as the lines of one text. */
 function digestOf(texts: string[]): string {
   const digest = createHash("sha256");
-  for (const [i, text] of texts.sort().entries()) digest.update(i === 0 ? text : `\n${text}`);
+  texts.sort();
+  for (let i = 0; i < texts.length; i += LINES_HASHED_AT_ONCE)
+    digest.update((i === 0 ? "" : "\n") + texts.slice(i, i + LINES_HASHED_AT_ONCE).join("\n"));
   return digest.digest("hex").slice(0, 24);
 }
 

@@ -7,30 +7,43 @@ import type { RefusedPayment } from "./findings.ts";
 import { ROUNDS_MAX } from "./importer.ts";
 import type { ImportPlan } from "./plan.ts";
 
+/** Minor units by asset, and then by account. */
+class Amounts {
+  readonly #byAsset = new Map<string, Map<string, bigint>>();
+
+  of(id: string, asset: string): bigint {
+    return this.#byAsset.get(asset)?.get(id) ?? 0n;
+  }
+
+  add(id: string, asset: string, minor: bigint): void {
+    this.#byAsset.getOrInsertComputed(asset, () => new Map()).set(id, this.of(id, asset) + minor);
+  }
+}
+
 /** Returns what each account may spend once the plan has opened its accounts and raised their limits. */
 function availableFunds(
   { accounts, overdrafts }: ImportPlan,
   present: ReadonlyMap<string, AccountAnswer>,
   decimals: ReadonlyMap<string, number>,
-): Map<string, bigint> {
-  const funds = new Map<string, bigint>();
-  const limits = new Map<string, bigint>();
+): Amounts {
+  const funds = new Amounts();
+  const limits = new Amounts();
   const minorOf = (amount: string, asset: string): bigint => signedMinor(amount, decimals.get(asset) ?? 0);
   for (const { id, holdings } of present.values()) {
     for (const { asset, balance, overdraft, reserved = "0" } of holdings) {
-      limits.set(`${id} ${asset}`, minorOf(overdraft, asset));
-      funds.set(`${id} ${asset}`, minorOf(balance, asset) + minorOf(overdraft, asset) - minorOf(reserved, asset));
+      limits.add(id, asset, minorOf(overdraft, asset));
+      funds.add(id, asset, minorOf(balance, asset) + minorOf(overdraft, asset) - minorOf(reserved, asset));
     }
   }
   for (const { id, opening = [] } of accounts) {
     for (const { asset, amount } of opening) {
       const parsed = parseAmount(amount, decimals.get(asset) ?? 0);
-      funds.set(`${id} ${asset}`, parsed.ok ? parsed.minor : 0n);
+      funds.add(id, asset, parsed.ok ? parsed.minor : 0n);
     }
   }
   for (const { id, asset, limit } of overdrafts) {
-    const raise = minorOf(limit, asset) - (limits.get(`${id} ${asset}`) ?? 0n);
-    if (raise > 0n) funds.set(`${id} ${asset}`, (funds.get(`${id} ${asset}`) ?? 0n) + raise);
+    const raise = minorOf(limit, asset) - limits.of(id, asset);
+    if (raise > 0n) funds.add(id, asset, raise);
   }
   return funds;
 }
@@ -43,11 +56,10 @@ export function unfunded(
   decimals: ReadonlyMap<string, number>,
 ): readonly RefusedPayment[] {
   const funds = availableFunds(plan, present, decimals);
-  const fundsOf = (id: string, asset: string): bigint => funds.get(`${id} ${asset}`) ?? 0n;
   const pays = ({ from, to, asset, minor }: Payment): boolean => {
-    if (from !== ISSUANCE_PREFIX + asset && fundsOf(from, asset) < minor) return false;
-    funds.set(`${from} ${asset}`, fundsOf(from, asset) - minor);
-    funds.set(`${to} ${asset}`, fundsOf(to, asset) + minor);
+    if (funds.of(from, asset) < minor && from !== ISSUANCE_PREFIX + asset) return false;
+    funds.add(from, asset, -minor);
+    funds.add(to, asset, minor);
     return true;
   };
   let waiting = due;
@@ -58,7 +70,7 @@ export function unfunded(
   }
   return waiting.map((payment) => {
     const { from, asset, minor } = payment;
-    const lack = formatMinor(minor - fundsOf(from, asset), decimals.get(asset) ?? 0);
+    const lack = formatMinor(minor - funds.of(from, asset), decimals.get(asset) ?? 0);
     return { payment, code: "OVERDRAFT", message: `account ${from} lacks ${lack} ${asset} for it` };
   });
 }

@@ -53,7 +53,9 @@ async function suspicionsIn(
   const compared = (await idsToCompare(search)).filter(mayOpen);
   const ids = accounts.map(({ id }) => id);
   const known = SimilarIds.among(compared, ids);
-  const knownWithPunctuation = SimilarIds.among(compared, ids, folded);
+  const nearIds = new Map(ids.map((id) => [id, known.find(id)]));
+  const doubtful = ids.filter((id) => nearIds.get(id) !== undefined);
+  const knownWithPunctuation = SimilarIds.among(doubtful.length === 0 ? [] : compared, doubtful, folded);
   const numbers = withoutBank(payments, search);
   const inFile = typosInFile(payments, compared);
   return (id) => {
@@ -63,7 +65,7 @@ async function suspicionsIn(
         text: `but there is ${number}, which lacks the bank's code and may be the same account`,
         isStrong: true,
       };
-    const near = known.find(id);
+    const near = nearIds.get(id);
     const spelling = inFile.get(id);
     const twin = spelling !== undefined && mayOpen(spelling) ? spelling : undefined;
     const isStrong =

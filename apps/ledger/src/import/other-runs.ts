@@ -36,7 +36,7 @@ function findCorrected(rows: readonly Payment[], run: string, { reader }: Search
 
 /** A row with a date that another run has paid is not paid again unasked. The ledger pays any other row, with a remark. */
 export async function findInOtherRuns(rows: readonly Payment[], search: Search, found: Findings): Promise<void> {
-  const { reader, repeat, dryRun } = search;
+  const { reader, present, repeat, dryRun } = search;
   const since = recentSince(search.createdMs);
   const dateOf = (payment: Payment): string | undefined => (repeat ? undefined : requestedDateOf(payment));
   const runs = new Set<string>();
@@ -55,8 +55,11 @@ export async function findInOtherRuns(rows: readonly Payment[], search: Search, 
       found.refused.set(payment, { payment, code: "RUN_REPEATED", message });
     }
   };
+  // The ledger keeps even a closed account, so no run has paid from or to one that is missing.
+  const mayBePaid = (payment: Payment): boolean =>
+    !movesSupply(payment) && present.has(payment.from) && present.has(payment.to);
   await reader.lookUp(
-    rows.filter((payment) => !movesSupply(payment) && (dryRun || dateOf(payment) !== undefined)),
+    rows.filter((payment) => mayBePaid(payment) && (dryRun || dateOf(payment) !== undefined)),
     (payment) => ({ ...orderOf(search.run, payment), type: "equal-order" }),
     (payment, { equal }) => {
       if (equal !== null) judge(payment, equal);

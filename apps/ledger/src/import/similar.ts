@@ -4,18 +4,24 @@
  * typo.
  */
 
+/** A fast path for the ids in which only the letter case is normalised. They have no point and no leading zero. */
+const PLAIN = /^(?!0)[a-z\d]+(?:(?:[_@-]|:(?!0))[a-z\d]+)*$/i;
+
 /**
  * Normalises what a spreadsheet or the shift key may change: letter case, leading zeros, a trailing ".0" and points
  * between thousands.
  */
-export const folded = (id: string): string =>
-  id
+export function folded(id: string): string {
+  if (PLAIN.test(id)) return id.toLowerCase();
+  return id
     .toLowerCase()
     .replace(/(?<=^|:)\d{1,3}(?:\.\d{3})+(?=:|$)/g, (number) => number.replaceAll(".", ""))
     .replace(/(?<=^|:)0*([1-9]\d*|0)(?:\.0+)?(?=:|$)/g, "$1");
+}
 
 /** Like `folded`, but also drops stray punctuation, which is doubled or stands at either end of a part of the id. */
 function tidied(id: string): string {
+  if (PLAIN.test(id)) return id.toLowerCase();
   const withoutStray = id.replace(/[._:@-]+/g, (marks: string, at: number) => {
     if (at + marks.length === id.length) return "";
     return marks.includes(":") ? ":" : marks.charAt(0);
@@ -67,18 +73,23 @@ function oneTypoApart(a: string, b: string): boolean {
 /** Shorter ids are not checked for typos, because a, b and ab are all plausible accounts. */
 const ID_LENGTH_MIN = 4;
 
-function* withoutOne(text: string): Generator<string> {
-  yield text;
-  for (let i = 0; i < text.length; i++) yield text.slice(0, i) + text.slice(i + 1);
-}
+const LOOK_ALIKES: Readonly<Record<string, string>> = { o: "0", i: "1", l: "1", s: "5", b: "8" };
 
 /**
- * Finds the existing id that is nearly the same as a new one. The index relies on the fact that two texts one typo
- * apart become equal when at most one character is removed from each.
+ * Returns texts of which two folded ids share one if they are a typo apart. Letters that look like a digit are written
+ * as that digit, and at most one letter or mark is removed. No digit is removed, so neighbouring numbers never meet.
  */
+function partsOf(key: string): readonly string[] {
+  const whole = key.replace(/[oilsb]/g, (letter) => LOOK_ALIKES[letter] ?? letter);
+  const parts = [whole];
+  for (const { index } of key.matchAll(/[a-z._-]/g)) parts.push(whole.slice(0, index) + whole.slice(index + 1));
+  return parts;
+}
+
+/** Finds the existing id that is nearly the same as a new one. */
 export class SimilarIds {
   readonly #folded = new Map<string, string>();
-  readonly #parts = new Map<string, string[]>();
+  readonly #parts = new Map<string, (readonly [key: string, id: string])[]>();
   readonly #fold: (id: string) => string;
 
   constructor(ids: Iterable<string>, fold: (id: string) => string = tidied) {
@@ -86,16 +97,16 @@ export class SimilarIds {
     for (const id of ids) {
       const key = fold(id);
       this.#folded.set(key, id);
-      for (const part of withoutOne(key)) this.#parts.getOrInsertComputed(part, () => []).push(id);
+      for (const part of partsOf(key)) this.#parts.getOrInsertComputed(part, () => []).push([key, id]);
     }
   }
 
   /** Returns an index that serves only the `wanted` ids. It is small if either list is. */
   static among(ids: readonly string[], wanted: readonly string[], fold: (id: string) => string = tidied): SimilarIds {
     if (wanted.length >= ids.length) return new SimilarIds(ids, fold);
-    const parts = new Set(wanted.flatMap((id) => [...withoutOne(fold(id))]));
+    const parts = new Set(wanted.flatMap((id) => partsOf(fold(id))));
     return new SimilarIds(
-      ids.filter((id) => withoutOne(fold(id)).some((part) => parts.has(part))),
+      ids.filter((id) => partsOf(fold(id)).some((part) => parts.has(part))),
       fold,
     );
   }
@@ -105,8 +116,8 @@ export class SimilarIds {
     const key = this.#fold(id);
     const same = this.#folded.get(key);
     if (same !== undefined || id.length < ID_LENGTH_MIN) return same;
-    for (const part of withoutOne(key)) {
-      const near = this.#parts.get(part)?.find((other) => oneTypoApart(key, this.#fold(other)));
+    for (const part of partsOf(key)) {
+      const [, near] = this.#parts.get(part)?.find(([other]) => oneTypoApart(key, other)) ?? [];
       if (near !== undefined) return near;
     }
     return undefined;
@@ -121,19 +132,19 @@ function variantsIn(texts: Iterable<string>): Map<string, string> {
   const first = new Map<string, string>();
   const variants = new Map<string, string>();
   for (const text of texts) {
-    const usual = first.get(tidied(text)) ?? text;
-    first.set(tidied(text), usual);
+    const usual = first.getOrInsert(tidied(text), text);
     if (usual !== text) variants.set(text, usual);
   }
   return variants;
 }
 
-/** Counts each text. The most frequent comes first, and among equals the shortest. */
-function byFrequency(texts: readonly string[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
-  return new Map([...counts].sort(([a, ofA], [b, ofB]) => ofB - ofA || a.length - b.length));
+function count(counts: Map<string, number>, text: string, times: number): void {
+  counts.set(text, (counts.get(text) ?? 0) + times);
 }
+
+/** The most frequent text comes first, and among equals the shortest. */
+const byFrequency = (counts: ReadonlyMap<string, number>): ReadonlyMap<string, number> =>
+  new Map([...counts].sort((a, b) => b[1] - a[1] || a[0].length - b[0].length));
 
 const bankOf = (id: string): string => id.slice(0, Math.max(0, id.indexOf(":")));
 
@@ -145,11 +156,17 @@ export function typosInFile(
   payments: readonly { readonly from: string; readonly to: string }[],
   existing: readonly string[],
 ): ReadonlyMap<string, string> {
-  const named = payments.flatMap(({ from, to }) => [from, to]);
+  const named = new Map<string, number>();
+  for (const { from, to } of payments) {
+    count(named, from, 1);
+    count(named, to, 1);
+  }
+  const namedBanks = new Map<string, number>();
+  for (const [id, times] of named) count(namedBanks, bankOf(id), times);
   const mentions = byFrequency(named);
   const typos = variantsIn(mentions.keys());
   const knownBanks = new Set(existing.map(bankOf));
-  const banks = variantsIn([...knownBanks, ...byFrequency(named.map(bankOf)).keys()]);
+  const banks = variantsIn([...knownBanks, ...byFrequency(namedBanks).keys()]);
   // Both anna and anne may be meant, so a letter counts only for a rare payer, which would get an opening balance.
   const usual = new SimilarIds([...mentions].flatMap(([id, times]) => (times >= USUAL_MENTIONS_MIN ? [id] : [])));
   const payers = new Set(payments.map(({ from }) => from));
