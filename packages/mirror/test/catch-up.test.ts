@@ -1,4 +1,4 @@
-/** Fetches the state of a real replica through a donor that fails while the next pages are on their way. */
+/** Fetches the state of real replicas, through donors that fail while the next pages are on their way. */
 import { clusterIdOf, connect, systemTimers, type AppClient } from "@narses/client";
 import { defineStateMachine, NarsesError } from "@narses/core";
 import { generateSeed, hasher, signingKeyFromSeed } from "@narses/crypto";
@@ -20,26 +20,28 @@ const app = defineStateMachine<unknown, null>({
 });
 
 const directory = suiteDirectory();
-let replica: RunningReplica;
+let replicas: RunningReplica[];
 let client: AppClient;
 
 beforeAll(async () => {
-  const [port = 0] = await reservePorts(1);
+  const [port = 0] = await reservePorts(4);
   const { cluster, homes } = await createCluster(directory, {
-    replicas: 1,
+    replicas: 4,
     port,
     parameters: { checkpointInterval: 16, logWindow: 32 },
   });
-  replica = await startReplica({ home: homes[0] as string, app, logger: silentLogger });
+  replicas = await Promise.all(homes.map((home) => startReplica({ home, app, logger: silentLogger })));
   const transport = createClientTransport({ cluster, clusterId: clusterIdOf(cluster) });
   client = await connect({ cluster, key: signingKeyFromSeed(generateSeed()), transport });
   for (let operation = 1; operation <= 16; operation++) await client.submit(operation);
-  await eventually(async () => expect(await client.call(0, "snapshot", { part: "head" })).toMatchObject({ seq: 16 }));
+  await eventually(() =>
+    expect(replicas.map((replica) => replica.status().engine.stableSeq)).toEqual([16, 16, 16, 16]),
+  );
 });
 
 afterAll(async () => {
   await client.close();
-  await replica.stop();
+  await Promise.all(replicas.map((replica) => replica.stop()));
 });
 
 type Answer = "honest" | "forged" | "lost";
@@ -79,3 +81,32 @@ test.each([
     expect(second.asked[0]).toEqual(first.asked[1]);
   },
 );
+
+test.each([undefined, 0, 1])("two donors work on different pages at once, and forger %s is dropped", async (forger) => {
+  const state = await memoryStateStore({ hasher });
+  const firstAsked = new Map<number, readonly number[]>();
+  const bothAsked = Promise.withResolvers<void>();
+  const call: AppClient["call"] = async (donor, method, question) => {
+    const { buckets } = question as { buckets?: number[] };
+    if (buckets === undefined) return client.call(donor, method, question);
+    firstAsked.getOrInsert(donor, buckets);
+    if (firstAsked.size === 2) bothAsked.resolve();
+    await bothAsked.promise;
+    const { pages } = (await client.call(donor, method, question)) as { pages: Uint8Array[] };
+    return { pages: donor === forger ? pages.toReversed() : pages };
+  };
+  const dropped: number[] = [];
+  const ignore = () => undefined;
+  const { header } = await catchUpFrom([0, 1], {
+    client: { call, epochs: client.epochs },
+    state,
+    after: 0,
+    timers: systemTimers,
+    onPages: ignore,
+    onSwitch: ignore,
+    onFailure: (donor) => dropped.push(donor),
+  });
+  expect(new Set(firstAsked.get(0)).isDisjointFrom(new Set(firstAsked.get(1)))).toBe(true);
+  expect(state.root()).toBe(header.stateRoot);
+  expect(dropped).toEqual(forger === undefined ? [] : [forger]);
+});

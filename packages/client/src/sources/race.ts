@@ -1,4 +1,4 @@
-/** Fetches one piece at a time from several sources. A late piece is also asked of a free source. */
+/** Fetches pieces from several sources, one at a time from each. A late piece is also asked of a free source. */
 import { NarsesError } from "@narses/core";
 import { Signal } from "../support/signal.ts";
 import { TIMER_MS_MAX, type Timers } from "../support/timers.ts";

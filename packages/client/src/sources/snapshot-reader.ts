@@ -51,6 +51,11 @@ export class SnapshotReader {
     options.signal?.addEventListener("abort", this.#stop);
   }
 
+  /** The donors that have not failed. Each of them works on one request at a time. */
+  get donors(): readonly number[] {
+    return this.#race.sources;
+  }
+
   /** The donor that has delivered most, among those that have not failed if there are any. */
   get mainDonor(): number {
     const { sources } = this.#race;

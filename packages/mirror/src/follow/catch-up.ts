@@ -76,11 +76,10 @@ interface Verified {
   readonly isAll: boolean;
 }
 
-/** Asks for the missing pages from position `first` on. The answer may end early. */
-function fetchFrom(reader: SnapshotReader, missing: Missing, first: number): Promise<Verified> {
-  const areSubpages = typeof missing.names[0] === "string";
-  const names = missing.names.slice(first, first + (areSubpages ? SUBPAGES_ASKED_MAX : SNAPSHOT_BUCKETS_MAX));
-  const question = areSubpages ? { part: "subpages", names } : { part: "buckets", buckets: names };
+/** Asks for the missing pages from position `first` up to `end`. The answer may end early. */
+function fetchFrom(reader: SnapshotReader, missing: Missing, first: number, end: number): Promise<Verified> {
+  const names = missing.names.slice(first, end);
+  const question = typeof names[0] === "string" ? { part: "subpages", names } : { part: "buckets", buckets: names };
   return reader.pages(question, (pages) => {
     const bytes = pages.reduce((sum, { length }) => sum + length, 0);
     if (pages.length < names.length && bytes < SNAPSHOT_CHUNK_BYTES_MAX)
@@ -93,7 +92,10 @@ function fetchFrom(reader: SnapshotReader, missing: Missing, first: number): Pro
   });
 }
 
-/** Fetches further pages while the last ones are written. If the donors fail, all verified pages are still staged. */
+/**
+ * Keeps one request in flight for each donor, each for its own run of the missing pages. Verified pages are written
+ * meanwhile, and they are all staged even if the donors fail.
+ */
 async function stageAll(
   reader: SnapshotReader,
   missing: Missing,
@@ -101,30 +103,38 @@ async function stageAll(
   onPages: () => void,
 ): Promise<void> {
   const { names } = missing;
+  const runLength = typeof names[0] === "string" ? SUBPAGES_ASKED_MAX : SNAPSHOT_BUCKETS_MAX;
+  let claimed = 0;
   let verified = new Map<Name, Uint8Array>();
   let verifiedBytes = 0;
   let writing = Promise.resolve();
+  /** Resolves when this write has begun, so that only a few batches are in memory. */
   const write = async (): Promise<void> => {
-    await writing;
-    writing = staging.put(verified);
-    writing.catch(() => undefined); // The next write, or the end, reports the failure.
+    const [batch, earlier] = [verified, writing];
     verified = new Map();
     verifiedBytes = 0;
+    writing = earlier.then(() => staging.put(batch));
+    writing.catch(() => undefined); // The next write, or the end, reports the failure.
+    await earlier;
   };
-  try {
-    let coming: Promise<Verified> | undefined;
-    for (let done = 0; done < names.length;) {
-      const { pages, bytes } = await (coming ?? fetchFrom(reader, missing, done));
-      for (const page of pages) verified.set(names[done++] ?? 0, page);
-      if (done < names.length) coming = fetchFrom(reader, missing, done);
-      verifiedBytes += bytes;
-      onPages();
-      if (verifiedBytes >= STAGED_BYTES_MIN || verified.size >= STAGED_PAGES_MIN) await write();
+  const fetchRuns = async (): Promise<void> => {
+    while (claimed < names.length) {
+      let done = claimed;
+      const end = Math.min(names.length, done + runLength);
+      claimed = end;
+      while (done < end) {
+        const { pages, bytes } = await fetchFrom(reader, missing, done, end);
+        for (const page of pages) verified.set(names[done++] ?? 0, page);
+        verifiedBytes += bytes;
+        onPages();
+        if (verifiedBytes >= STAGED_BYTES_MIN || verified.size >= STAGED_PAGES_MIN) await write();
+      }
     }
-  } finally {
-    if (verified.size > 0) await write();
-    await writing;
-  }
+  };
+  const outcomes = await Promise.allSettled(Array.from({ length: Math.max(1, reader.donors.length) }, fetchRuns));
+  if (verified.size > 0) await write();
+  await writing;
+  for (const outcome of outcomes) if (outcome.status === "rejected") throw outcome.reason;
 }
 
 /**
