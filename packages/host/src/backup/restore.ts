@@ -21,7 +21,7 @@ import { infoOf, learnFrom, openSnapshot } from "./verify.ts";
 
 /** The approximate size of one synced write. */
 const BATCH_BYTES = 4 << 20;
-const BATCH_PAGES = 1_024;
+const BATCH_PAGES = 4_096;
 
 /** Writes verified pages to the staging area, and returns their number without subpages. It may be repeated. */
 export async function stagePages(
@@ -31,18 +31,26 @@ export async function stagePages(
   let batch = new Map<PageId, Uint8Array>();
   let waiting = 0;
   let count = 0;
+  let writing = Promise.resolve();
+  /** The next pages are read and verified while these are written. */
   const write = async (): Promise<void> => {
-    await staging.put(batch);
+    await writing;
+    writing = staging.put(batch);
+    writing.catch(() => undefined); // The next write, or the end, reports the failure.
     batch = new Map();
     waiting = 0;
   };
-  for await (const page of pages) {
-    batch.set(idOf(page), page.bytes);
-    waiting += page.bytes.length;
-    if (page.subpage === undefined) count++;
-    if (waiting >= BATCH_BYTES || batch.size >= BATCH_PAGES) await write();
+  try {
+    for await (const page of pages) {
+      batch.set(idOf(page), page.bytes);
+      waiting += page.bytes.length;
+      if (page.subpage === undefined) count++;
+      if (waiting >= BATCH_BYTES || batch.size >= BATCH_PAGES) await write();
+    }
+    if (batch.size > 0) await write();
+  } finally {
+    await writing;
   }
-  if (batch.size > 0) await write();
   return count;
 }
 

@@ -5,7 +5,7 @@ import { NarsesError, unawaited, type ClusterConfig, type Digest, type SeqNum } 
 import { acceptSnapshotHead, Epochs, verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { createSnapshotFile, treeOf } from "@narses/storage";
-import { bucketOfId, PageOrder } from "@narses/storage/portable";
+import { bucketOfId } from "@narses/storage/portable";
 import { clusterId as clusterIdOf } from "@narses/wire";
 import type { StateSource } from "./source.ts";
 
@@ -49,20 +49,20 @@ export async function saveSnapshot(
   const tree = treeOf(await source.table(), { hasher, bits, root: header.stateRoot }, `from ${source.name}`);
   let pagesTotal = 0;
   for (let bucket = 0; bucket < 2 ** bits; bucket++) if (tree.hasPage(bucket)) pagesTotal++;
-  const order = new PageOrder(hasher, tree);
   const clusterId = clusterIdOf(hasher, cluster);
   const writer = await createSnapshotFile(file, { hasher, clusterId, head: source.head, tree });
   try {
     let pages = 0;
     for await (const page of source.pages(tree)) {
       signal?.throwIfAborted();
-      await writer.add(bucketOfId(order.next ?? 2 ** bits - 1), page);
-      if (order.pass(page).subpage !== undefined) continue;
+      const id = writer.next ?? 2 ** bits - 1;
+      await writer.add(bucketOfId(id), page);
+      if (typeof id === "string") continue;
       pages++;
       unawaited(onProgress?.({ seq: of.seq, pages, pagesTotal }));
     }
-    if (order.next !== undefined) {
-      const lack = pages < pagesTotal ? `the state has ${pagesTotal}` : `not their subpage ${order.next}`;
+    if (writer.next !== undefined) {
+      const lack = pages < pagesTotal ? `the state has ${pagesTotal}` : `not their subpage ${writer.next}`;
       throw new NarsesError("SNAPSHOT_INVALID", `${source.name} sent ${pages} pages, but ${lack}`);
     }
     return { ...of, clusterId, stateRoot: header.stateRoot, pages, bytes: await writer.finish() };

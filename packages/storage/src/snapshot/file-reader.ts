@@ -1,4 +1,4 @@
-/** Reads a snapshot file sequentially and verifies it. At most one page and one chunk are in memory at a time. */
+/** Reads a snapshot file sequentially and verifies it. It holds one page and two chunks at a time. */
 import { open, type FileHandle } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { STATE_PAGE_BYTES_MAX, type Digest } from "@narses/core";
@@ -43,6 +43,8 @@ class Reading implements SnapshotFile {
   #at = 0;
   /** The file offset at which the current chunk ends. */
   #read = 0;
+  /** The chunk after the current one, which is read while that is verified. */
+  #coming: Promise<Uint8Array> | undefined;
 
   constructor(file: string, size: number, handle: FileHandle) {
     this.file = file;
@@ -74,8 +76,8 @@ class Reading implements SnapshotFile {
     for (let id = order.next; id !== undefined; id = order.next) {
       const bucket = bucketOfId(id);
       const part = `page ${bucket}`;
-      const size = getU32(await this.#take(4, part), 0);
-      const bytes = size > STATE_PAGE_BYTES_MAX ? undefined : await this.#take(size, part);
+      const size = getU32(this.#view(4) ?? (await this.#take(4, part)), 0);
+      const bytes = size > STATE_PAGE_BYTES_MAX ? undefined : (this.#view(size) ?? (await this.#take(size, part)));
       if (bytes === undefined || !order.isNext(bytes)) {
         throw invalidSnapshot(
           this.file,
@@ -88,6 +90,13 @@ class Reading implements SnapshotFile {
     }
     if (this.position < this.size)
       throw invalidSnapshot(this.file, "end", `${this.size - this.position} bytes follow its last page`);
+  }
+
+  /** Returns the next `length` bytes without a copy, if the current chunk has them all. No chunk is ever reused. */
+  #view(length: number): Uint8Array | undefined {
+    if (this.#at + length > this.#chunk.length) return undefined;
+    this.#at += length;
+    return this.#chunk.subarray(this.#at - length, this.#at);
   }
 
   /** Reads the next `length` bytes into a new array. */
@@ -111,14 +120,20 @@ class Reading implements SnapshotFile {
   }
 
   async #next(): Promise<void> {
+    this.#chunk = await (this.#coming ?? this.#readChunk());
+    this.#at = 0;
+    this.#read += this.#chunk.length;
+    this.#coming = this.#read < this.size ? this.#readChunk() : undefined;
+    this.#coming?.catch(() => undefined); // The next call reports the failure.
+  }
+
+  async #readChunk(): Promise<Uint8Array> {
     const chunk = new Uint8Array(Math.min(CHUNK_BYTES, this.size - this.#read));
     const { bytesRead } = await this.#handle.read(chunk, 0, chunk.length, this.#read).catch((error: unknown) => {
       throw diskFailed("reading", this.file, error);
     });
     if (bytesRead === 0) throw invalidSnapshot(this.file, "end", "it was cut short while it was read");
-    this.#chunk = chunk.subarray(0, bytesRead);
-    this.#at = 0;
-    this.#read += bytesRead;
+    return chunk.subarray(0, bytesRead);
   }
 
   close(): Promise<void> {

@@ -10,7 +10,7 @@ import { NarsesError, type Digest, type Hasher } from "@narses/core";
 import { putU32 } from "../bytes.ts";
 import { errnoOf } from "../files/file-system.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
-import { bucketOfId } from "../split/names.ts";
+import { bucketOfId, type PageId } from "../split/names.ts";
 import { PageOrder } from "../split/page-order.ts";
 import type { HashTree } from "../state/tree.ts";
 import { encodePrelude, ENTRY_BYTES, invalidSnapshot, tableEntries } from "./layout.ts";
@@ -28,6 +28,8 @@ export interface SnapshotContent {
 }
 
 export interface SnapshotWriter {
+  /** The page or subpage that must be added next. It is undefined after the last one. */
+  readonly next: PageId | undefined;
   /**
    * Adds the next non-empty page. Pages must come in ascending order of bucket, each followed by its subpages.
    * @throws NarsesError SNAPSHOT_INVALID if the page does not match the tree, or DISK_FAILED.
@@ -60,6 +62,10 @@ class Writing implements SnapshotWriter {
     this.#content = content;
     this.#order = new PageOrder(content.hasher, content.tree);
     this.#handle = handle;
+  }
+
+  get next(): PageId | undefined {
+    return this.#order.next;
   }
 
   async begin(): Promise<void> {
