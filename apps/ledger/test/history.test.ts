@@ -134,6 +134,17 @@ test("a search finds blocks, accounts, names and references in any letter case",
     expect(await history.search(text)).toMatchObject({ hits: [hit], truncated: false });
 });
 
+test("only the first search reads all accounts, and later ones still find new accounts and names", async () => {
+  const { history, reads, add } = await counted();
+  await add(...Array.from({ length: 100 }, (_, i) => ({ type: "account.create", id: `old-${i}` })), pay());
+  await history.search("first");
+  await add({ type: "account.create", id: "new-lee" }, { type: "account.create", id: "bob", name: "Bob Lee" });
+  reads.count = 0;
+  expect((await history.search("lee")).hits).toMatchObject([{ account: "bob" }, { account: "new-lee" }]);
+  // That is the one block with an idempotency key.
+  expect(reads.count).toBe(1);
+});
+
 test("a search that is cut short says so, and the next request finds the rest", async () => {
   const { history, level, add } = await counted();
   await add(...times(HITS_MAX + 7, () => pay({ reference: "rent" })));

@@ -7,6 +7,7 @@ import type { RecordStore } from "@narses/storage";
 import type { Effect } from "../postings/movements.ts";
 import { LEGS_MAX } from "../state-machine/limits.ts";
 import type { LedgerOperation } from "../state-machine/operations.ts";
+import { AccountNames, NAMES } from "./account-names.ts";
 import type { BlockRange, BlockSummary, Movement } from "./api.ts";
 import { contentsOf } from "./contents.ts";
 import { cursorKey, latestOf, movementKeys, nameKey, seqKey, under } from "./history-keys.ts";
@@ -96,7 +97,9 @@ export class History {
   #progress: Progress;
   #changed: number;
   #reassigned = 0;
-  #writing: Promise<void> = Promise.resolve();
+  /** The first search loads them. */
+  #names: AccountNames | undefined;
+  #writing: Promise<unknown> = Promise.resolve();
 
   private constructor(records: RecordStore, progress: Progress, recent: BlockSummary[]) {
     this.#records = records;
@@ -126,6 +129,7 @@ export class History {
     return this.#inTurn(async () => {
       this.#records = await this.#records.reopen();
       this.#progress = allInDoubt(this.#progress);
+      this.#names = undefined;
     });
   }
 
@@ -161,7 +165,7 @@ export class History {
     return this.#inTurn(() => this.#write(block, position));
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
     const done = this.#writing.then(work);
     this.#writing = done.catch(() => undefined);
     return done;
@@ -179,6 +183,8 @@ export class History {
     changes.set("progress", JSON.stringify(progress));
     await this.#records.write(changes);
 
+    for (const [key, json] of changes)
+      if (json !== undefined && key.startsWith(NAMES.gte)) this.#names?.note(key, json);
     const { through } = this.#progress;
     this.#progress = progress;
     if (seq <= through) return;
@@ -246,7 +252,9 @@ export class History {
     return last === undefined || end < 0 ? { movements: found } : { movements: found.slice(0, end), next: last };
   }
 
-  search(text: string, before?: Cursor): Promise<Searched> {
-    return search(this.#records, text.toLowerCase(), before);
+  async search(text: string, before?: Cursor): Promise<Searched> {
+    const names =
+      this.#names ?? (await this.#inTurn(async () => (this.#names ??= await AccountNames.load(this.#records))));
+    return search(this.#records, names, text.toLowerCase(), before);
   }
 }

@@ -1,9 +1,10 @@
 /** Searches the history. One request reads a bounded part of it, and says where the next request goes on. */
 import type { RecordStore } from "@narses/storage";
 import { LEGS_MAX } from "../state-machine/limits.ts";
+import { accountHit, type AccountNames } from "./account-names.ts";
 import type { BlockSummary, Hit, Movement } from "./api.ts";
 import { cursorKey, latestOf, seqKey, under } from "./history-keys.ts";
-import type { Cursor, StoredAccount, StoredTexts } from "./history-keys.ts";
+import type { Cursor, StoredTexts } from "./history-keys.ts";
 
 /** The number of matches in one answer of the ledger's search. */
 export const HITS_MAX = 50;
@@ -11,8 +12,6 @@ export const HITS_MAX = 50;
 const SEARCHED_BLOCKS_MAX = 20_000;
 /** One search request reads no further block after this many characters of references and idempotency keys. */
 export const SEARCHED_CHARACTERS_MAX = 8_000_000;
-/** The number of accounts in whose ids and names a search looks. It finds the others by the beginning of their id. */
-const SEARCHED_ACCOUNTS_MAX = 50_000;
 const HASH_PREFIX = /^[0-9a-f]{6,64}$/;
 
 export interface Searched {
@@ -32,20 +31,16 @@ async function findBlocks(records: RecordStore, wanted: string): Promise<readonl
     .map(({ seq, hash }) => ({ kind: "block", seq, text: `block ${seq}, ${hash.slice(0, 16)}…` }));
 }
 
-async function findAccounts(records: RecordStore, wanted: string): Promise<Searched> {
+/** The accounts whose id begins with the text come first. */
+async function findAccounts(records: RecordStore, names: AccountNames, wanted: string): Promise<Searched> {
   const hits = new Map<string, Hit>();
-  for (const prefix of [wanted, ""]) {
-    let read = 0;
-    for await (const [key, value] of records.entries(under(`name/${prefix}`))) {
-      if (hits.size >= HITS_MAX || read++ >= SEARCHED_ACCOUNTS_MAX)
-        return { hits: [...hits.values()], truncated: true };
-      const id = key.slice(key.lastIndexOf("/") + 1);
-      const { name = "" } = JSON.parse(value) as StoredAccount;
-      if (id.toLowerCase().includes(wanted) || name.toLowerCase().includes(wanted))
-        hits.set(id, { kind: "account", account: id, text: id, ...(name !== "" && { name }) });
-    }
+  for await (const [key, json] of records.entries({ ...under(`name/${wanted}`), limit: HITS_MAX + 1 })) {
+    const hit = accountHit(key, json);
+    // A text with a slash can match a key without matching its id.
+    if (hit.text.toLowerCase().startsWith(wanted)) hits.set(hit.text, hit);
   }
-  return { hits: [...hits.values()], truncated: false };
+  for (const hit of names.containing(wanted)) hits.set(hit.text, hit);
+  return { hits: [...hits.values()].slice(0, HITS_MAX), truncated: hits.size > HITS_MAX || names.isPartial };
 }
 
 const hitOf = ({ seq, amount, asset, from, to, reference, idempotencyKey }: Movement): Hit => ({
@@ -85,8 +80,13 @@ async function addPayments(
  * Finds blocks by number or hash prefix, accounts by part of their id or name, and payments by part of their reference
  * or idempotency key. `wanted` is in lower case. With `before`, it finds only payments.
  */
-export async function search(records: RecordStore, wanted: string, before: Cursor | undefined): Promise<Searched> {
-  const accounts = before === undefined ? await findAccounts(records, wanted) : undefined;
+export async function search(
+  records: RecordStore,
+  names: AccountNames,
+  wanted: string,
+  before: Cursor | undefined,
+): Promise<Searched> {
+  const accounts = before === undefined ? await findAccounts(records, names, wanted) : undefined;
   const hits = accounts === undefined ? [] : [...(await findBlocks(records, wanted)), ...accounts.hits];
   const next = await addPayments(records, wanted, before, hits);
   const truncated = next !== undefined || hits.length > HITS_MAX || accounts?.truncated === true;
