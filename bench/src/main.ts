@@ -5,6 +5,7 @@ import { NarsesError, REPLICAS_MAX } from "@narses/core";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { BENCHMARKS, RESULTS, runAll, runBenchmark, WHOLE, type Flags, type RunOptions } from "./benchmarks.ts";
 import { compare } from "./compare.ts";
+import { addFeatures } from "./features/command.ts";
 import { writePages } from "./figures/pages.ts";
 import { PARTS, RATIO_PARTS } from "./figures/parts.ts";
 import { readOrders } from "./load/standing-orders.ts";
@@ -85,6 +86,7 @@ for (const benchmark of BENCHMARKS) {
   if (benchmark.name === "sizes")
     command.option("--n <sizes>", "the numbers of replicas (default: 4,7,16,31,64)", clusterSizes);
 }
+addFeatures(program, positive);
 lengths(program.command("all").description(`Runs ${WHOLE.map(({ name }) => name).join(", ")} in sequence`))
   .option("--out <directory>", "the parent directory for the reports (default: bench/results/<time>-all)")
   .action(async ({ out, ...flags }: Flags & { readonly out?: string }) => {

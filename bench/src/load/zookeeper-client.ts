@@ -9,7 +9,7 @@ const TIMEOUT_MS = 40_000;
 const PING_MS = 5_000;
 /** ZooKeeper may never answer a word that arrives while it starts. */
 const WORD_MS = 500;
-const OP = { CREATE: 1, GET_DATA: 4, SET_DATA: 5, PING: 11, ADD_WATCH: 106 } as const;
+export const OP = { CREATE: 1, DELETE: 2, GET_DATA: 4, SET_DATA: 5, PING: 11, ADD_WATCH: 106 } as const;
 const EVENT_XID = -1;
 const ANY_VERSION = -1;
 const WATCHED = "/watched";
@@ -26,7 +26,7 @@ export function encoded(field: Field): Buffer[] {
 
 const frameOf = (fields: readonly Field[]): Buffer => Buffer.concat(encoded(Buffer.concat(fields.flatMap(encoded))));
 const FALSE = [Buffer.of(0)];
-const OPEN_ACL = [1, 31, "world", "anyone"];
+export const OPEN_ACL: readonly Field[] = [1, 31, "world", "anyone"];
 
 function dial(address: string): Socket {
   const [host = "", port] = address.split(":");

@@ -1,0 +1,98 @@
+/** The command `pnpm bench features`, and the tables that it prints. */
+import { randomInt } from "node:crypto";
+import { existsSync } from "node:fs";
+import { loadavg } from "node:os";
+import { join, resolve } from "node:path";
+import { figure } from "@narses/lab";
+import { InvalidArgumentError, Option, type Command } from "commander";
+import { RESULTS } from "../benchmarks.ts";
+import { GROWTH_MAX, measureFeatures, SCENES, type FeatureRow } from "./features.ts";
+import { installCheckout, manifestOf } from "./release.ts";
+
+interface Flags {
+  readonly seed: number;
+  readonly scale: number;
+  readonly only?: readonly string[];
+  readonly installed?: string;
+  readonly baseline?: string;
+  readonly json: boolean;
+}
+
+const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
+const ratio = (value: number): string => (value < 10 ? value.toFixed(value < 2 ? 2 : 1) : value.toFixed(0));
+const ms = (value: number): string => figure(Math.round(value));
+
+function cellsOf({ feature, via, small, large, growth, floor }: FeatureRow): readonly string[] {
+  const usage = [small.cpuMs, large.cpuMs, large.wallMs, large.mb].map(ms);
+  return [feature, via, ...usage, ratio(growth), floor.name, ratio(floor.ratio)];
+}
+
+const comparedCellsOf = ({ large, baseline }: FeatureRow): readonly string[] =>
+  baseline === undefined ? ["–", "–"] : [ratio(large.cpuMs / baseline.cpuMs), ratio(large.wallMs / baseline.wallMs)];
+
+/** Returns a table in Markdown for each scene. `baseline` is the version of the other release. */
+export function tablesOf(rows: readonly FeatureRow[], baseline: string | undefined): string {
+  const columns = ["Feature", "Via", "CPU at N/10", "CPU", "Wall", "MB", "Growth", "Floor", "× floor"];
+  if (baseline !== undefined) columns.push(`CPU × ${baseline}`, `Wall × ${baseline}`);
+  const rule = columns.map((column) => (["Feature", "Via", "Floor"].includes(column) ? "---" : "---:"));
+  const tables = SCENES.flatMap(({ name, input }) => {
+    const own = rows.filter(({ scene }) => scene === name);
+    const cells = own.map((row) => [...cellsOf(row), ...(baseline === undefined ? [] : comparedCellsOf(row))]);
+    const title = `**${name}:** N is ${figure(own[0]?.size ?? 0)} ${input}.`;
+    return own.length === 0 ? [] : [[title, "", ...[columns, rule, ...cells].map(line)].join("\n")];
+  });
+  return tables.join("\n\n");
+}
+
+async function features({ seed, scale, only, installed, baseline, json }: Flags): Promise<void> {
+  const release = installed ?? installCheckout(join(RESULTS, "installed"));
+  const seconds = (): number => Math.round(performance.now() / 1_000);
+  const progress = (text: string): void => void process.stderr.write(`${String(seconds()).padStart(5)} s  ${text}\n`);
+  const loadBefore = loadavg()[0] ?? 0;
+  const rows: FeatureRow[] = [];
+  try {
+    for await (const row of measureFeatures({ release, baseline, seed, scale, only, progress })) rows.push(row);
+  } finally {
+    // The scenes before a failure have taken minutes, so their rows are still printed.
+    const [version, baselineVersion] = [release, baseline].map((folder) => folder && manifestOf(folder).version);
+    const load = [loadBefore, loadavg()[0] ?? 0];
+    const run = { version, baseline: baselineVersion, seed, scale, seconds: seconds(), load };
+    const loadText = load.map((value) => value.toFixed(1)).join(" to ");
+    const summary = `Times are in ms. Seed ${seed}, ${run.seconds} s in all, load average from ${loadText}.`;
+    const text = json ? JSON.stringify({ ...run, rows }) : `${tablesOf(rows, baselineVersion)}\n\n${summary}`;
+    process.stdout.write(`${text}\n`);
+  }
+  for (const { feature, growth } of rows.filter((row) => row.growth > GROWTH_MAX)) {
+    process.stderr.write(`FAULT: ${feature} costs ${ratio(growth)} times as much at ten times the size\n`);
+    process.exitCode = 1;
+  }
+}
+
+function installedIn(project: string): string {
+  const release = resolve(project, "node_modules/narses");
+  if (existsSync(join(release, "dist"))) return release;
+  throw new InvalidArgumentError("Give a folder in which `npm install` has installed Narses.");
+}
+
+function positive(text: string): number {
+  if (Number(text) > 0 && Number.isFinite(Number(text))) return Number(text);
+  throw new InvalidArgumentError("Give a number above 0.");
+}
+
+export function addFeatures(program: Command, wholeNumber: (text: string) => number): void {
+  const names = SCENES.flatMap((scene) => [scene, ...scene.features.filter(({ via }) => via !== "floor")]);
+  program
+    .command("features")
+    .description("Every feature of the installed package, at two sizes and beside its floor")
+    .addOption(new Option("--only <names...>", "measure only these").choices(names.map(({ name }) => name)))
+    .addOption(
+      new Option("--seed <number>", "the seed of the inputs")
+        .argParser(wholeNumber)
+        .default(randomInt(1, 1e9), "random"),
+    )
+    .option("--scale <factor>", "multiply every size", positive, 1)
+    .option("--installed <project>", "measure the package in this project instead of the checkout's", installedIn)
+    .option("--baseline <project>", "a project with the release to compare with", installedIn)
+    .option("--json", "print the figures as JSON", false)
+    .action(features);
+}
