@@ -158,7 +158,7 @@ export const SECTIONS: readonly Section[] = [
   {
     title: "Performance",
     folder: "performance",
-    pages: ["figures", "long-history", "speed-options", "message-complexity", "own-protocol"],
+    pages: ["figures", "features", "long-history", "speed-options", "message-complexity", "own-protocol"],
   },
   {
     title: "Reference",

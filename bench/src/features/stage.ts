@@ -47,7 +47,7 @@ export class Stage implements AsyncDisposable {
 
   constructor(release: string, seed: number) {
     this.release = release;
-    this.random = new Random(seed);
+    this.random = new Random(String(seed));
     cpSync(PROJECT, this.directory, { recursive: true });
     this.write("package.json", '{ "type": "module" }');
     mkdirSync(this.path("node_modules"));

@@ -101,7 +101,8 @@ test.each([undefined, 0, 1])("two donors work on different pages at once, and fo
     client: { call, epochs: client.epochs },
     state,
     after: 0,
-    timers: systemTimers,
+    // No time passes, so no request is late and repeated.
+    timers: { now: () => 0, set: ignore, clear: ignore },
     onPages: ignore,
     onSwitch: ignore,
     onFailure: (donor) => dropped.push(donor),

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { createCluster, logApp, silentLogger, startReplica } from "narses";
+import { createCluster, logApp, silentLogger, startReplica } from "../src/index.ts";
 import { beforeAll, expect, test } from "vitest";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
@@ -13,7 +13,7 @@ const PARTS = {
   libp2p: "function createLibp2p(",
   websockets: "function webSockets(",
   replica: "function runReplica(",
-  database: '"classic-level"',
+  database: "function openStateStore(",
   gateway: "function createHttpServer(",
   sealedRules: "whatwg-url",
   commands: "function runProgram(",

@@ -16,7 +16,7 @@ async function etcdWatch(url: string, key: string): Promise<() => Promise<void>>
     method: "POST",
     body: JSON.stringify({ create_request: { key } }),
   });
-  const messages = (body as ReadableStream<BufferSource>).pipeThrough(new TextDecoderStream()).values();
+  const messages = (body as ReadableStream<Uint8Array<ArrayBuffer>>).pipeThrough(new TextDecoderStream()).values();
   await messages.next(); // The first message confirms the watch.
   return async () => {
     for await (const message of messages) if (message.includes('"events"')) return;
