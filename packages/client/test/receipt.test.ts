@@ -14,7 +14,7 @@ import {
 import { encodeResult } from "@narses/wire";
 import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
-import { encodeReceipt, verifyReceipt, verifyReceiptBytes } from "../src/verify/receipt.ts";
+import { bundleVerifier, encodeReceipt, verifyReceipt, verifyReceiptBytes } from "../src/verify/receipt.ts";
 import { FakeCluster, clusterConfig, keyOf } from "./support/fake-cluster.ts";
 import { turn } from "./support/fake-timers.ts";
 import { open } from "./support/open.ts";
@@ -57,6 +57,19 @@ const flip = (of: Uint8Array, at: number): Uint8Array =>
   of.map((byte, i) => (i === (at + of.length) % of.length ? byte ^ 1 : byte));
 
 describe("a receipt", () => {
+  it("in a file is not excused by an earlier one of its block", () => {
+    const verify = bundleVerifier(cluster.config);
+    const outcomes = receipt.outcomes.map((outcome) => ({ ...outcome, bytes: flip(outcome.bytes, -1) }));
+    const forgeries = [
+      ["outcome-signature", { ...receipt, outcomes }],
+      ["outcome-block", { ...receipt, header: { ...receipt.header, timestampMs: 1 } }],
+    ] as const;
+    for (const [check, forged] of forgeries) {
+      expect(verify(bytes).own().signers).toEqual([0, 1]);
+      expect(failedCheck(() => verify(encodeReceipt(forged, cluster.config)))).toBe(check);
+    }
+  });
+
   it("proves the operation, its block and its result", () => {
     expect(verifyReceipt(receipt, cluster.config)).toEqual({
       faults: "byzantine",

@@ -3,6 +3,7 @@ import {
   assert,
   fromHex,
   requestId,
+  toHex,
   traitsOf,
   type Bundle,
   type BundleReceipt,
@@ -112,11 +113,14 @@ function contentOfExcerpt({ excerpt, operation: index, header }: ExcerptReceipt,
   return { digest, publicKey, ridFirst, leaf, shown: new Map([[index, [operation, result]]]) };
 }
 
+/** The signers of the outcomes that have been verified, by the hash of their block and their bytes. */
+type KnownSigners = Map<string, readonly ReplicaId[]>;
+
 /** Verifies the part of a receipt that all operations of its bundle share. */
-function checkProof(bytes: Uint8Array, membership: Membership): Proven {
+function checkProof(bytes: Uint8Array, membership: Membership, known?: KnownSigners): Proven {
   const receipt = decodedReceipt(bytes, membership);
   const content = "excerpt" in receipt ? contentOfExcerpt(receipt, membership) : contentOfBundle(receipt, membership);
-  return { ...content, receipt, ...checkLeaf(receipt, content, membership) };
+  return { ...content, receipt, ...checkLeaf(receipt, content, membership, known) };
 }
 
 export function decodedReceipt(bytes: Uint8Array, { codec }: Membership): Receipt {
@@ -130,6 +134,7 @@ export function checkLeaf(
   receipt: Receipt,
   content: Pick<Content, "digest" | "leaf">,
   membership: Membership,
+  known?: KnownSigners,
 ): Signing {
   const { header, leafIndex, leafCount, path } = receipt;
   if (!merkleVerify(content.leaf, leafIndex, leafCount, path, fromHex(header.resultRoot))) {
@@ -150,7 +155,10 @@ export function checkLeaf(
     );
   }
   const block = blockHash(hasher, header);
-  const signers = checkSigners(SUBJECT, membership, "outcome", { ...header, hash: block }, receipt.outcomes);
+  const key = known === undefined ? "" : [block, ...receipt.outcomes.map(({ bytes }) => toHex(bytes))].join();
+  const signers =
+    known?.get(key) ?? checkSigners(SUBJECT, membership, "outcome", { ...header, hash: block }, receipt.outcomes);
+  known?.set(key, signers);
   return {
     block,
     signers,
@@ -229,11 +237,15 @@ export interface VerifiedBundle {
   all(): ReadonlyMap<number, VerifiedReceipt>;
 }
 
-/** Returns a function that verifies like `verifyReceiptBytes`. It checks the cluster file only once for all receipts. */
+/**
+ * Returns a function that verifies like `verifyReceiptBytes`. It checks the cluster file only once, and likewise the
+ * signatures that the receipts of one block share.
+ */
 export function bundleVerifier(cluster: ClusterConfig): (bytes: Uint8Array) => VerifiedBundle {
   const epochs = new Epochs(cluster);
+  const known: KnownSigners = new Map();
   return (bytes) => {
-    const proven = checkOffline(cluster, bytes, (signers) => checkProof(bytes, signers), epochs);
+    const proven = checkOffline(cluster, bytes, (signers) => checkProof(bytes, signers, known), epochs);
     return {
       digest: proven.digest,
       own: () => describeProven(proven, proven.receipt.operation),
