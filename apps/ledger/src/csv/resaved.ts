@@ -28,7 +28,7 @@ function monthOf(text: string): string | undefined {
 }
 
 /** A fast path for texts that normalisation would not change, which covers most ids and many references. */
-const PLAIN = /^(?:[1-9]\d*|[A-Za-z]*)$/;
+const PLAIN = /^(?:[1-9]\d*|[A-Za-z][A-Za-z\d]*|)$/;
 
 /** Returns the normal form of a text. Texts that differ only through re-saving have the same normal form. */
 export function textOf(text = ""): string {
