@@ -52,6 +52,7 @@ function featuresOf({ name, features }: Scene, only: FeatureOptions["only"]): re
 
 const medianOf = (runs: readonly Usage[]): Usage => ({
   cpuMs: median(runs.map(({ cpuMs }) => cpuMs)),
+  commandCpuMs: median(runs.map(({ commandCpuMs }) => commandCpuMs)),
   wallMs: median(runs.map(({ wallMs }) => wallMs)),
   mb: median(runs.map(({ mb }) => mb)),
 });

@@ -11,7 +11,7 @@ import { ROOT } from "../load/variant.ts";
 import { Program } from "./program.ts";
 import type { Calls } from "./project/library.ts";
 import { isCheckout, manifestOf } from "./release.ts";
-import { cpuMsOf, largestMbOf, withDescendants } from "./usage.ts";
+import { cpuMsOf, endedCpuMs, largestMbOf, withDescendants } from "./usage.ts";
 
 const PROJECT = fileURLToPath(new URL("project", import.meta.url));
 const SAMPLE_MS = 20;
@@ -19,6 +19,8 @@ const SAMPLE_MS = 20;
 export interface Usage {
   /** The CPU time of all processes of the stage. The benchmark's own process does not count. */
   readonly cpuMs: number;
+  /** The part of that time which the commands used, without the servers. */
+  readonly commandCpuMs: number;
   readonly wallMs: number;
   /** The peak of the largest process that the work started, or of the largest server if it started none. */
   readonly mb: number;
@@ -140,11 +142,12 @@ export class Stage implements AsyncDisposable {
       if (this.#programs.length > earlier) startedMb = Math.max(startedMb, largestMbOf(this.#pids(earlier)));
       else serversMb = Math.max(serversMb, largestMbOf(servers));
     }, SAMPLE_MS);
-    const [beforeMs, startMs] = [cpuMsOf(servers), performance.now()];
+    const [serversBeforeMs, endedBeforeMs, startMs] = [cpuMsOf(servers), endedCpuMs(), performance.now()];
     await work().finally(() => clearInterval(sampling));
     const wallMs = performance.now() - startMs;
-    const cpuMs = cpuMsOf(withDescendants(this.#pids(0))) - beforeMs;
-    return { cpuMs, wallMs, mb: this.#programs.length > earlier ? startedMb : serversMb };
+    const commandCpuMs = endedCpuMs() - endedBeforeMs;
+    const cpuMs = commandCpuMs + cpuMsOf(withDescendants(this.#pids(0))) - serversBeforeMs;
+    return { cpuMs, commandCpuMs, wallMs, mb: this.#programs.length > earlier ? startedMb : serversMb };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

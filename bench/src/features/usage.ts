@@ -27,10 +27,12 @@ export function withDescendants(pids: readonly number[]): readonly number[] {
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
-/** Returns the CPU time of these running processes, and of every child of theirs or of ours that has ended. */
-export function cpuMsOf(pids: readonly number[]): number {
-  return TICK_MS * sum([...pids.flatMap((pid) => statOf(pid).slice(11, 15)), ...statOf("self").slice(13, 15)]);
-}
+/** Returns the CPU time of these running processes, and of their children that have ended. */
+export const cpuMsOf = (pids: readonly number[]): number =>
+  TICK_MS * sum(pids.flatMap((pid) => statOf(pid).slice(11, 15)));
+
+/** Returns the CPU time of this process's children that have ended. */
+export const endedCpuMs = (): number => TICK_MS * sum(statOf("self").slice(13, 15));
 
 /** Returns the resident memory of the largest of these processes. */
 export function largestMbOf(pids: readonly number[]): number {

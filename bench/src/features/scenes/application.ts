@@ -1,5 +1,6 @@
 /** The scenes around a cluster of the application in `project/app.ts`. */
-import { readFileSync, rmSync } from "node:fs";
+import { readFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { openPage, type Page } from "../browser.ts";
 import { delayPort, ONE_WAY_MS } from "../delay.ts";
 import { bareHttp, EMPTY_NODE, inTurn, request, SHORT_RUNS, type Feature, type Scene } from "../feature.ts";
@@ -200,10 +201,14 @@ export const tables: Scene = {
   ],
 };
 
+/** The first save on a quiet cluster also waits for a checkpoint, and the median leaves that run out. */
+const STATE_RUNS = 3;
+
 const ofSnapshot = (name: string, line: string): Feature => ({
   name,
   via: "command",
   floor: "hash and copy",
+  runs: STATE_RUNS,
   run: (stage) => stage.run(`narses snapshot ${line}`),
 });
 
@@ -216,15 +221,21 @@ export const state: Scene = {
     await stage.library.call("fill", (size * 1e6) / VALUE_BYTES, seedOf(stage));
   },
   features: [
-    { ...ofSnapshot("snapshot save", "save one.snapshot --dir cluster"), isNeeded: true },
+    {
+      ...ofSnapshot("snapshot save", "save one.snapshot --dir cluster"),
+      isNeeded: true,
+      prepare: (stage) => rm(stage.path("one.snapshot"), { force: true }),
+    },
     { name: "hash and copy", via: "floor", run: (stage) => stage.library.call("hashAndCopy", "one.snapshot") },
     ofSnapshot("snapshot verify", "verify one.snapshot --dir cluster"),
     {
       name: "a gateway's first start",
       via: "command",
       floor: "hash and copy",
+      runs: STATE_RUNS,
+      prepare: async (stage) => stage.servers.get("gateway")?.stop(),
       async run(stage) {
-        await stage.serve("gateway", "narses serve --dir cluster --app rules --mirror");
+        await stage.serve("gateway", `narses serve --dir cluster --app rules --mirror --state ${stage.newName()}`);
         await request(`${stage.url("gateway")}/query`, "POST", TOTAL);
       },
     },
@@ -233,7 +244,7 @@ export const state: Scene = {
       async prepare(stage) {
         await stage.servers.get("gateway")?.stop();
         await stage.servers.get("cluster/replica-3")?.stop();
-        rmSync(stage.path("cluster/replica-3/data"), { recursive: true });
+        await rm(stage.path("cluster/replica-3/data"), { recursive: true });
       },
     },
   ],

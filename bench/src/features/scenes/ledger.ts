@@ -53,7 +53,7 @@ export const ledger: Scene = {
     command("archive", "hash and copy", "archive history --dir bank"),
     { name: "hash and copy", via: "floor", run: (stage) => stage.library.call("hashAndCopy", "history") },
     command("verify chain", PAYING, "verify chain --dir bank"),
-    command("journal export", PAYING, "journal export --dir bank"),
+    command("journal export", PAYING, "journal export all.journal --dir bank"),
     command("transfer", EMPTY_NODE.name, "transfer firm-0 firm-1 1.00 EUR --dir bank", SHORT_RUNS),
     command("statement", "transfer", "statement firm-1 --dir bank"),
     command("audit", "transfer", "audit --dir bank"),
