@@ -46,6 +46,7 @@ export function tablesOf(rows: readonly FeatureRow[], baseline: string | undefin
 
 async function features({ seed, scale, only, installed, baseline, json }: Flags): Promise<void> {
   const release = installed ?? installCheckout(join(RESULTS, "installed"));
+  for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
   const seconds = (): number => Math.round(performance.now() / 1_000);
   const progress = (text: string): void => void process.stderr.write(`${String(seconds()).padStart(5)} s  ${text}\n`);
   const loadBefore = loadavg()[0] ?? 0;

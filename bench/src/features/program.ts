@@ -56,9 +56,9 @@ export class Program {
     return this.whileRunning(promise);
   }
 
-  async stop(signal: NodeJS.Signals = "SIGTERM"): Promise<void> {
+  async stop(): Promise<void> {
     if (!this.isRunning) return;
-    this.process.kill(signal);
+    this.process.kill();
     await once(this.process, "exit");
   }
 

@@ -46,10 +46,16 @@ export class Stage implements AsyncDisposable {
   readonly #programs: Program[] = [];
   #library: Program | undefined;
   #names = 0;
+  /** A run that is interrupted must leave no replica behind. */
+  readonly #abandon = (): void => {
+    for (const program of this.#programs) program.process.kill("SIGKILL");
+    rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
+  };
 
   constructor(release: string, seed: number) {
     this.release = release;
     this.random = new Random(String(seed));
+    process.on("exit", this.#abandon);
     cpSync(PROJECT, this.directory, { recursive: true });
     this.write("package.json", '{ "type": "module" }');
     mkdirSync(this.path("node_modules"));
@@ -153,7 +159,8 @@ export class Stage implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.resources.disposeAsync();
     await Promise.all(this.#programs.map((program) => program.stop()));
-    rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
+    process.off("exit", this.#abandon);
+    this.#abandon();
   }
 
   #pids(from: number): readonly number[] {
