@@ -44,7 +44,7 @@ const calls = {
   query: (count: number, consistency: "ordered" | "fast"): Promise<void> =>
     inTurn(count, () => client.query(TOTAL, { consistency })),
   findOnReplicas: (count: number, limit: number): Promise<void> =>
-    inTurn(count, () => client.query({ type: "best", limit }, { consistency: "fast" })),
+    inTurn(count, () => client.query({ type: "best", limit })),
   readWithProof: (count: number): Promise<void> => inTurn(count, () => client.read("total")),
   readRange: (count: number, limit: number): Promise<void> =>
     inTurn(count, () => client.readRange({ prefix: "post/", limit })),

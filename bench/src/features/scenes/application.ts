@@ -11,9 +11,17 @@ const ADD = { type: "add", amount: 1 };
 const TOTAL = { type: "total" };
 const SEED_MAX = 2 ** 30;
 
-async function setUp(stage: Stage, replicas: number, beforeStart?: (port: number) => Promise<void>): Promise<void> {
+/** Without this parameter, PBFT would order the fast queries too. */
+const FAST_READS = "--set fastReads=true";
+
+async function setUp(
+  stage: Stage,
+  replicas: number,
+  flags = "",
+  beforeStart?: (port: number) => Promise<void>,
+): Promise<void> {
   await stage.run("narses build app.ts");
-  const port = await stage.init("narses", "cluster", replicas, "--app rules");
+  const port = await stage.init("narses", "cluster", replicas, `--app rules ${flags}`);
   await beforeStart?.(port);
   await stage.startReplicas("narses", "cluster", replicas, "--app rules");
   await stage.library.call("connect");
@@ -99,8 +107,8 @@ async function withPage(stage: Stage): Promise<void> {
 export const clients: Scene = {
   name: "clients",
   size: 30_000,
-  input: "operations on four replicas",
-  setUp: (stage) => setUp(stage, 4),
+  input: "operations on four replicas with `fastReads`",
+  setUp: (stage) => setUp(stage, 4, FAST_READS),
   features: [
     { name: "N/10 signatures", via: "floor", run: (s, size) => s.library.call("checkSignatures", many(size)) },
     { name: "N/100 signatures", via: "floor", run: (s, size) => s.library.call("checkSignatures", some(size)) },
@@ -162,7 +170,7 @@ export const distance: Scene = {
   name: "distance",
   size: 30,
   input: `calls in turn, with ${ONE_WAY_MS} ms between any two of four replicas and their client`,
-  setUp: (stage) => setUp(stage, 4, (port) => moveApart(stage, port)),
+  setUp: (stage) => setUp(stage, 4, FAST_READS, (port) => moveApart(stage, port)),
   features: [
     {
       ...bareHttp((size) => size),
