@@ -113,7 +113,7 @@ function contentOfExcerpt({ excerpt, operation: index, header }: ExcerptReceipt,
   return { digest, publicKey, ridFirst, leaf, shown: new Map([[index, [operation, result]]]) };
 }
 
-/** The signers of the outcomes that have been verified, by the hash of their block and their bytes. */
+/** The signers of the outcomes that have been verified, by their epoch, their block and their bytes. */
 type KnownSigners = Map<string, readonly ReplicaId[]>;
 
 /** Verifies the part of a receipt that all operations of its bundle share. */
@@ -155,7 +155,8 @@ export function checkLeaf(
     );
   }
   const block = blockHash(hasher, header);
-  const key = known === undefined ? "" : [block, ...receipt.outcomes.map(({ bytes }) => toHex(bytes))].join();
+  const { epoch } = membership.cluster;
+  const key = known === undefined ? "" : [epoch, block, ...receipt.outcomes.map(({ bytes }) => toHex(bytes))].join();
   const signers =
     known?.get(key) ?? checkSigners(SUBJECT, membership, "outcome", { ...header, hash: block }, receipt.outcomes);
   known?.set(key, signers);
