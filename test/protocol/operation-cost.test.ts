@@ -20,7 +20,7 @@ const ROUNDS = 4;
 const BOUNDS = { messages: [1, 2.5], socketWrites: [0.02, 1], verifications: [4, 4.6] } as const;
 
 test("a forwarded operation takes a bounded number of messages, socket writes and verifications", async () => {
-  const [port] = await reservePorts(4);
+  const [port = 0] = await reservePorts(4);
   const { homes, cluster } = await createCluster(`${temporaryDirectory()}/cluster`, { port });
   // Nobody may act on a timer while the test counts, or the counts would depend on the machine.
   const frozen: { atMs?: number } = {};
