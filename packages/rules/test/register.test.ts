@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { OperationContext } from "@narses/core";
 import { expect, test } from "vitest";
+import { defineRegister } from "../src/register/index.ts";
 import { context, project } from "./project.ts";
 
 const SOURCE = `import { defineApplication } from "narses";
@@ -23,4 +24,16 @@ test("a rules file holds the register's code, without comments, paths or the num
   const app = await load();
   app.genesis?.({ acme: { manager: "1".repeat(64), login: "2".repeat(64), gateway: "0".repeat(64) } }, store);
   expect(app.partyOf?.(context.publicKey, { ...context, store } as unknown as OperationContext)).toBe("acme");
+});
+
+test("a secret identity is refused where the public encryption key belongs", () => {
+  const register = defineRegister();
+  const check = (encryptionKey: string) =>
+    register.operation({} as never)["~standard"].validate({ type: "setEncryptionKey", encryptionKey });
+  expect(check("age1pq1example")).not.toHaveProperty("issues");
+  const keys = { manager: "1".repeat(64), login: "2".repeat(64), gateway: "0".repeat(64) };
+  for (const encryptionKey of ["AGE-SECRET-KEY-1EXAMPLE", "AGE-SECRET-KEY-PQ-1EXAMPLE"]) {
+    expect(check(encryptionKey)).toMatchObject({ issues: [{ path: ["encryptionKey"] }] });
+    expect(() => register.setParty({} as never, "acme", { ...keys, encryptionKey })).toThrow("never a secret identity");
+  }
 });

@@ -53,8 +53,11 @@ const HEX_32 = matching(/^[0-9a-f]{64}$/, "64 lowercase hex digits");
 const SIGNATURE = matching(/^[0-9a-f]{128}$/, "128 lowercase hex digits");
 /** OpenID Connect allows a subject of this form. */
 const NAME = matching(/^[ -~]{1,255}$/, "1 to 255 ASCII characters");
-/** A post-quantum recipient of age has about 2,000 characters. */
-const ENCRYPTION_KEY = matching(/^[!-~]{1,4096}$/, "1 to 4096 ASCII characters without spaces");
+/** A post-quantum recipient of age has about 2,000 characters. An identity in its place would be published. */
+const ENCRYPTION_KEY = matching(
+  /^(?!AGE-(?:SECRET-KEY|PLUGIN)-)[!-~]{1,4096}$/i,
+  "a public key of 1 to 4096 ASCII characters without spaces, and never a secret identity",
+);
 const CONSENT: Field = {
   accepts: (value) =>
     isRecord(value) &&
