@@ -73,6 +73,8 @@ function explain(
   const start = (home: string): string =>
     `${name} start --home ${home}${app === undefined ? "" : ` --app ${app}`}${unlock}`;
   const rules = app === undefined || app === BUILT_IN_APP ? "" : ` ${app}`;
+  // Only the application gives a key a party, so `admin.key` may have none.
+  const signer = cluster.parameters.admitsByParty === true ? " --key KEY_OF_A_PARTY" : "";
   const at = (i: number): string =>
     (cluster.replicas[i]?.addresses[0] ?? "")
       .split("/")
@@ -94,7 +96,7 @@ function explain(
           `  scp -r ${home}${rules} ${(machines[i] ?? "").replace(/:\d+$/, "")}:      # and there: ${start(`replica-${i}`)}`,
         ])
       : homes.map((home) => `  ${start(home)} &`)),
-    `  ${name} submit '{"type": "add", "amount": 5}' --dir ${directory}${unlock}`,
+    `  ${name} submit '{"type": "add", "amount": 5}' --dir ${directory}${signer}${unlock}`,
   ].join("\n");
 }
 
