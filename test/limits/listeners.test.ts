@@ -96,7 +96,7 @@ test("a gateway without a quorum is live, but not ready", async () => {
   const connection = () => ({
     client: { status: () => ({}) },
     transport: { peers },
-    epochs: { current: { quorums: { n: 4, strong: 3 } } },
+    epochs: { current: { cluster: { parameters: {} }, quorums: { n: 4, strong: 3 } } },
   });
   const listener = await gateway({ connection });
   onTestFinished(() => listener.close());

@@ -9,12 +9,15 @@ import {
   NarsesError,
   type Batch,
   type Bundle,
+  type ClientId,
+  type ReplicaToClientMessage,
   type PaxosMessage,
   type PeerMessage,
   type RaftMessage,
   type StateMessage,
 } from "@narses/core";
 import { describe, expect, test } from "vitest";
+import { TAG } from "../src/binary/tags.ts";
 import { decodePayload, decodeResult, type Decoded } from "../src/index.ts";
 import { codec } from "./support/cluster.ts";
 import { join, mutate, Random } from "./support/mutate.ts";
@@ -32,7 +35,7 @@ interface Target {
   readonly name: string;
   readonly decode: (bytes: Uint8Array) => Decoded<unknown>;
   /** The value's bytes, built again from its fields; absent where several encodings are allowed. */
-  readonly encode?: (value: never) => Uint8Array;
+  readonly encode?: (value: never, bytes: Uint8Array) => Uint8Array;
 }
 
 const read =
@@ -46,6 +49,13 @@ const read =
     }
   };
 
+/** A single reply is decoded as an answer, and its client is skipped. */
+function encodeToClient(message: ReplicaToClientMessage, bytes: Uint8Array): Uint8Array {
+  const reply = message.type === "answers" && bytes[1] === TAG.REPLY ? message.answers.replies[0] : undefined;
+  if (reply === undefined) return codec.encodeToClient(message);
+  return codec.encodeSingleReply(bytes.subarray(6, 38).toHex() as ClientId, reply);
+}
+
 const targets: readonly Target[] = [
   {
     name: "decodePeer",
@@ -57,7 +67,7 @@ const targets: readonly Target[] = [
     decode: codec.decodeClient,
     encode: (m: Parameters<typeof rebuildClient>[0]) => codec.encodeClient(rebuildClient(m)),
   },
-  { name: "decodeToClient", decode: codec.decodeToClient, encode: codec.encodeToClient },
+  { name: "decodeToClient", decode: codec.decodeToClient, encode: encodeToClient },
   { name: "decodeBundle", decode: codec.decodeBundle, encode: (b: Bundle) => rebuildBundle(b).bytes },
   { name: "decodeBatch", decode: codec.decodeBatch, encode: (b: Batch) => rebuildBatch(b).bytes },
   { name: "decodeReceipt", decode: codec.decodeReceipt, encode: codec.encodeReceipt },
@@ -99,7 +109,7 @@ function decodeAll(bytes: Uint8Array, where: string): number {
       continue;
     }
     accepted += 1;
-    const again = encode?.(decoded.value as never);
+    const again = encode?.(decoded.value as never, bytes);
     if (again !== undefined && Buffer.compare(again, bytes) !== 0)
       throw new TypeError(`${name} accepts two encodings of one value, ${where}`);
   }

@@ -23,7 +23,7 @@ await import("./invalid/stored.ts");
 /** Checks that no bytes can fail, by the text of their line. */
 const UNREACHABLE: readonly (readonly [line: RegExp, way: string])[] = [
   [/r\.bytes\.length > bytesMax\) r\.fail\(what/, "judged"], // checkSize itself: counted where it is called
-  [/r\.count\("block results count"/, "above its limit"], // a u16 holds no more
+  [/r\.count\("(?:block results|answers) count"/, "above its limit"], // a u16 holds no more
   [/r\.count\("refused detail", r\.remaining,/, "more than the bytes left"], // it counts the bytes left
   [/r\.fail\("payload", `msgpackr: /, "judged"], // the scan before refuses whatever msgpackr would not read
 ];

@@ -68,6 +68,7 @@ const GOLDEN: readonly (readonly [name: string, length: number, hash: string])[]
   ["evidence pair", 353, "e2a0e109f85f5f32bfd119f8e2f0dc4973fec99c6aaa158861f5a44f265cfe46"],
   ["evidence forged", 1205, "0719eb7170c6dd6dc99afa46b7ca0d084e5ea10ec88826c94757f781488f2627"],
   ["evidence batch", 439, "bc46eec33f694ee19c2ece3d7874fab4056bb2face300e74eaecf64170fa37e7"],
+  ["excerpt", 617, "9ee6ad8da024e39e7f23327be6b6dd02975d9fc372d5cdd41b5631b99aefa35b"],
   ["range receipt", 1482, "998df33418bbda396227f17fadb511a7f66d41ee0e09e95c2bf6be4af43e84ba"],
   ["epoch link", 933, "0be869aade7d37f8a9f0ed2da0be68c6a88a335a763ce13c438eddf5dd97c48a"],
   ["snapshot head", 409, "6d68b14086322683e40f94fdc67abc0ffa42c82b47f36654528b7279b294b818"],

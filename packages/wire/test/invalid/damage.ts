@@ -1,6 +1,7 @@
 /** Damage that every layout must notice: any cut, anything appended, another version, tag or epoch. */
 import { NarsesError, REJECTION_CODES } from "@narses/core";
 import { describe, expect, test } from "vitest";
+import { TAG } from "../../src/binary/tags.ts";
 import { paxosFrames, paxosStored } from "../support/paxos.ts";
 import { raftFrames, raftStored } from "../support/raft.ts";
 import { frames, patch, stored, type Sample } from "../support/samples.ts";
@@ -40,8 +41,10 @@ describe.each([...frames, ...raftFrames, ...paxosFrames])("$name", (sample) => {
 
   test("with a tag that is unused, or of something else, is refused", () => {
     for (const tag of [0, 9, 15, 63, 80, 96, 255]) refusal(sample, patch(bytes, 1, tag));
+    // An answer begins as a call's result does, whose value may be any bytes.
+    const validTags = bytes[1] === TAG.ANSWERS ? [TAG.ANSWERS, TAG.CALL_RESULT] : [bytes[1]];
     for (const other of [...frames, ...raftFrames, ...paxosFrames])
-      if (other.bytes[1] !== bytes[1]) refusal(sample, patch(bytes, 1, other.bytes[1] ?? 0));
+      if (!validTags.includes(other.bytes[1])) refusal(sample, patch(bytes, 1, other.bytes[1] ?? 0));
   });
 
   test("of another epoch is refused as foreign, not as misbehaviour", () => {

@@ -26,6 +26,7 @@ import {
   newView,
   patch,
   prePrepare,
+  excerptReceipt,
   rangeReceipt,
   receipt,
   reply,
@@ -612,6 +613,20 @@ describe("evidence", () => {
     ["something beside a forged message", join(forged, Uint8Array.of(1)), "FRAME_MALFORMED", /evidence/],
     ["votes as a proposal", patch(pair, 6, 3), "FRAME_MALFORMED", /evidence .*a votes proposes no batch/],
   ])("with %s", check(codec.decodeEvidence));
+});
+
+describe("excerpts", () => {
+  const frame = (change: object, operation = 1): Uint8Array =>
+    codec.encodeReceipt({ ...excerptReceipt, operation, excerpt: { ...excerptReceipt.excerpt, ...change } });
+  const good = frame({});
+  const RID = Buffer.from(good).indexOf(excerptReceipt.excerpt.publicKey) + 32;
+  test.each<Case>([
+    ["an operation beyond the bundle", frame({}, 2), "FRAME_MALFORMED", /receipt operation .*: 2, the bundle has 2/],
+    ["the request id 0", frame({ ridFirst: 0 }), "FRAME_MALFORMED", /excerpt ridFirst .*: 0, the ids must be/],
+    ["ids that end above 2^53 − 1", frame({ ridFirst: MAX }), "FRAME_MALFORMED", /excerpt ridFirst .*the ids must be/],
+    ["a request id of 2^53", patch(good, RID, ...ABOVE_2_53), "FRAME_MALFORMED", /excerpt ridFirst/],
+    ["a result above 1 MiB", frame({ result: new Uint8Array((1 << 20) + 1) }), "FRAME_MALFORMED", /excerpt result/],
+  ])("with %s", check(codec.decodeReceipt));
 });
 
 describe("receipts about ranges", () => {

@@ -18,6 +18,7 @@ import {
   type PeerMessage,
   type RangeReceipt,
   type BundleReceipt,
+  type ExcerptReceipt,
   type Reply,
   type StableCheckpoint,
   type StateMessage,
@@ -25,8 +26,9 @@ import {
   type ViewChange,
   type Vote,
 } from "@narses/core";
+import { operationTree } from "../../src/client/operation-tree.ts";
 import type { Decoded } from "../../src/index.ts";
-import { codec, EPOCH, fakeKey, sign } from "./cluster.ts";
+import { codec, EPOCH, fakeKey, hasher, sign } from "./cluster.ts";
 
 export const hash = (byte: number): Digest => digest(byte.toString(16).padStart(2, "0").repeat(32));
 
@@ -176,6 +178,15 @@ export const receipt: BundleReceipt = {
   bundle: bundle(1).bytes,
   results,
   operation: 1,
+};
+
+export const excerptReceipt: ExcerptReceipt = {
+  version: 1,
+  header,
+  outcomes: receipt.outcomes,
+  ...leaf,
+  operation: 1,
+  excerpt: operationTree(hasher, bundle(1), results).excerpt(1),
 };
 
 export const stateReceipt: StateReceipt = {
@@ -364,6 +375,7 @@ export const frames: readonly Sample[] = [
     bytes: codec.encodeEvidence(e),
     decode: codec.decodeEvidence,
   })),
+  { name: "excerpt", bytes: codec.encodeReceipt(excerptReceipt), decode: codec.decodeReceipt },
   { name: "range receipt", bytes: codec.encodeRangeReceipt(rangeReceipt), decode: codec.decodeRangeReceipt },
   { name: "epoch link", bytes: codec.encodeEpochLink(stateReceipt), decode: codec.decodeEpochLink },
   {
