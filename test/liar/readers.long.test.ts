@@ -53,6 +53,7 @@ describe.each(Object.entries(READERS))("%s", (_name, [calls, check]) => {
 /** These names have no case, each for its reason. */
 const WITHOUT_A_CASE = {
   "it returns one replica's word by contract": ["app-query", "client.call"],
+  "its answer only chooses where a bundle goes first": ["outcomes"],
   "it asks no replica": [
     "client.constructor",
     "client.status",

@@ -105,6 +105,9 @@ const LIBRARY: Record<string, Reader> = {
   ],
   "client.submitMany": truthful("reply", ({ site }) => site.client.submitMany([TRUE, TRUE])),
   "client.forward": truthful("reply", async ({ site }) => site.client.forward(site.bundle(TRUE))),
+  "client.forwardForReceipt": truthful("reply", async ({ site }) =>
+    site.client.verify(await site.client.forwardForReceipt(site.bundle(TRUE))),
+  ),
   "client.change": [
     "reply",
     ({ site }) =>

@@ -165,7 +165,7 @@ test("a write runs only the questions that it touches, and a slow listener gets 
 
 test("a mirror refuses live questions past its limit, and marks its answers as stale while it is cut off", async () => {
   const mirror = await openMirror();
-  const stops = Array.from({ length: 10_000 }, () => mirror.live({ type: "rules" }, () => undefined));
+  const stops = Array.from({ length: 50_000 }, () => mirror.live({ type: "rules" }, () => undefined));
   const seen: LiveAnswer[] = [];
   mirror.live({ type: "rules" }, (answer) => seen.push(answer));
   expect(await until(() => seen[0])).toMatchObject({ error: { code: "OVERLOADED" } });
