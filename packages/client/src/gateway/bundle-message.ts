@@ -36,6 +36,7 @@ export function encodeBundleMessage({ id, epoch, token, bundle }: BundleMessage)
 export function decodeBundleMessage(message: Uint8Array): BundleMessage {
   const view = new DataView(message.buffer, message.byteOffset, message.length);
   const bundleAt = HEAD_BYTES + view.getUint16(8);
+  if (bundleAt > message.length) throw new RangeError("the token is cut off");
   if (message.length - bundleAt > SOCKET_BUNDLE_BYTES_MAX) throw new RangeError("the bundle is too large");
   return {
     id: view.getUint32(0),

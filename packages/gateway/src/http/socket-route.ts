@@ -21,6 +21,7 @@ import { SocketOutlet } from "./socket-outlet.ts";
 const SOCKET_IDLE_MS_MAX = 30_000;
 /** The streams wait for their consumer. Only the answers to pings or refusals that it never reads can pile up so far. */
 const UNSENT_BYTES = 1 << 20;
+const NORMAL_CLOSURE = 1_000;
 const POLICY_VIOLATION = 1_008;
 /** A peer has this long to answer the close. */
 const CLOSING_MS = 1_000;
@@ -53,7 +54,7 @@ class Session {
     this.#incoming = incoming;
     this.#parts = parts;
     // Every stream that has begun writes more often than this.
-    this.#idle = setTimeout(() => socket.terminate(), SOCKET_IDLE_MS_MAX).unref();
+    this.#idle = setTimeout(() => this.#close(NORMAL_CLOSURE, "idle"), SOCKET_IDLE_MS_MAX).unref();
     const onAnswered = (): void => void this.#idle.refresh();
     this.#bundles = new SocketBundles(socket, parts, {
       askedWith: (token) => this.#asked("/forward", token),
@@ -77,12 +78,16 @@ class Session {
       else this.#onText(messageOf(data));
       if (this.#socket.bufferedAmount > UNSENT_BYTES) this.#socket.terminate();
     } catch {
-      this.#socket.close(
+      this.#close(
         POLICY_VIOLATION,
-        "a message must be a bundle, or JSON with a known type, an id that it opens once, and at most 16 KiB beside its body",
+        "a message must be a bundle of at most 64 KiB, or JSON with a known type, a new id, and at most 16 KiB beside its body",
       );
-      setTimeout(() => this.#socket.terminate(), CLOSING_MS).unref();
     }
+  }
+
+  #close(code: number, reason: string): void {
+    this.#socket.close(code, reason);
+    setTimeout(() => this.#socket.terminate(), CLOSING_MS).unref();
   }
 
   #onText(message: Message): void {
