@@ -4,7 +4,10 @@ import { merklePath } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
 import { expect, test } from "vitest";
 import type { AppClient } from "../src/app-client.ts";
+import { DEFAULT_TIMEOUTS } from "../src/options.ts";
 import { HEARD_OUTCOMES_MAX } from "../src/submit/heard-outcomes.ts";
+import { PresumedPrimary } from "../src/submit/presumed-primary.ts";
+import { checkReply } from "../src/submit/reply.ts";
 import { verifyReceipt } from "../src/verify/receipt.ts";
 import { keyOf, leaves, type FakeClusterOptions } from "./support/fake-cluster.ts";
 import { isSettled, open } from "./support/open.ts";
@@ -236,4 +239,54 @@ test("a gateway sends its waiting bundles to a new primary as soon as it learns 
   const block = decide();
   for (const replica of [1, 2]) attest(replica, block);
   expect(receiversOf(bundle)).toEqual([0, 1]);
+});
+
+test.each(["has attested it", "has shown other results", "has misbehaved"])(
+  "with fast reads, a replica that reports the bundle as executed does not count again if it %s",
+  async (history) => {
+    const { cluster, attest, prove, decide, submit } = await play({ parameters: { fastReads: true } });
+    const { answer, bundle } = await submit();
+    const [block, other] = [decide(bundle), decide(bundle)];
+    const reportExecuted = (replica: number) =>
+      cluster.transport.receive(
+        replicaId(replica),
+        cluster.codec.encodeToClient({ type: "executed", bundleDigest: bundle.digest, seq: seqNum(1), leafIndex: 0 }),
+      );
+    prove(0, block);
+    attest(1, block);
+    if (history === "has shown other results") prove(2, other);
+    if (history === "has misbehaved") prove(2, { ...other, results: [[]] });
+    reportExecuted(history === "has attested it" ? 1 : 2);
+    expect(await isSettled(answer)).toBe(false);
+    reportExecuted(3);
+    expect((await answer).seq).toBe(1);
+  },
+);
+
+test("a reply is checked in full if it differs in anything from one that was checked before", async () => {
+  const { cluster, client, decide, submit, forward } = await play();
+  const bundles = [(await submit()).bundle, (await forward()).bundle, (await forward()).bundle];
+  const { header, results } = decide(...bundles);
+  const [bundle] = bundles as [Bundle];
+  const path = merklePath(leaves(bundles, results), 0);
+  const proof = { leafIndex: 0, leafCount: 3, path, results: results[0] ?? [] };
+  const reply = { bundleDigest: bundle.digest, view: view(0), header, outcome: cluster.outcome(0, header), ...proof };
+  const context = { bundle, membership: client.epochs.current };
+  const first = checkReply(reply, context, []);
+  if (!first.ok) return expect.unreachable();
+  const changes = [{ leafIndex: 1 }, { leafCount: 2 }, { path: path.toReversed() }, { path: [...path, ...path] }];
+  expect([{}, ...changes].map((change) => checkReply({ ...reply, ...change }, context, [first.value]).ok)).toEqual([
+    true,
+    ...changes.map(() => false),
+  ]);
+});
+
+test("results that come late from an earlier view do not end the distrust of today's primary", async () => {
+  const { client, timers } = await play();
+  const primary = new PresumedPrimary(client.epochs.current, { timers, timeouts: DEFAULT_TIMEOUTS });
+  for (const replica of [1, 2]) primary.report(replicaId(replica), view(1));
+  const sentAtMs = timers.now();
+  await timers.advance(600);
+  for (const sentIn of [1, 0]) primary.judge({ view: view(sentIn), sentAtMs, attempt: 1 }, sentAtMs);
+  expect(primary.isTrusted).toBe(false);
 });

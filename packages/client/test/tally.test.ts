@@ -1,8 +1,9 @@
 import { epoch, NULL_DIGEST, replicaId, seqNum, type Outcome, type Reply } from "@narses/core";
+import { encodeResult } from "@narses/wire";
 import { expect, test } from "vitest";
 import { createMembership, type Membership } from "../src/cluster/membership.ts";
 import { HeardOutcomes } from "../src/submit/heard-outcomes.ts";
-import { createTally, findQuorum } from "../src/submit/tally.ts";
+import { createTally, findQuorum, supersedes, type Vote } from "../src/submit/tally.ts";
 import { clusterConfig, keyOf } from "./support/fake-cluster.ts";
 
 test("a receipt takes no outcome of an earlier epoch", () => {
@@ -28,4 +29,20 @@ test("a receipt takes no outcome of an earlier epoch", () => {
     [1, 1],
     [2, 1],
   ]);
+});
+
+test("an execution replaces a refusal, a final refusal a passing one, and an earlier block a later one", () => {
+  const replyOf = (seq: number, code?: string) => {
+    const result = encodeResult(code ? { status: "not-executed", code, message: "" } : { status: "ok", value: 1 });
+    return { reply: { header: { seq }, results: [result] }, isExecution: code === undefined } as unknown as Vote;
+  };
+  const bestFirst = [
+    replyOf(7),
+    replyOf(8),
+    replyOf(5, "STATE_FULL"),
+    replyOf(6, "STATE_FULL"),
+    replyOf(4, "OUT_OF_ORDER"),
+  ];
+  for (const [i, newer] of bestFirst.entries())
+    expect(bestFirst.map((held) => supersedes(newer, held))).toEqual(bestFirst.map((_, j) => i < j));
 });
