@@ -271,7 +271,7 @@ test("a reply is checked in full if it differs in anything from one that was che
   const path = merklePath(leaves(bundles, results), 0);
   const proof = { leafIndex: 0, leafCount: 3, path, results: results[0] ?? [] };
   const reply = { bundleDigest: bundle.digest, view: view(0), header, outcome: cluster.outcome(0, header), ...proof };
-  const context = { bundle, membership: client.epochs.current };
+  const context = { bundle, membership: (client as AppClient).epochs.current };
   const first = checkReply(reply, context, []);
   if (!first.ok) return expect.unreachable();
   const changes = [{ leafIndex: 1 }, { leafCount: 2 }, { path: path.toReversed() }, { path: [...path, ...path] }];
@@ -283,7 +283,7 @@ test("a reply is checked in full if it differs in anything from one that was che
 
 test("results that come late from an earlier view do not end the distrust of today's primary", async () => {
   const { client, timers } = await play();
-  const primary = new PresumedPrimary(client.epochs.current, { timers, timeouts: DEFAULT_TIMEOUTS });
+  const primary = new PresumedPrimary((client as AppClient).epochs.current, { timers, timeouts: DEFAULT_TIMEOUTS });
   for (const replica of [1, 2]) primary.report(replicaId(replica), view(1));
   const sentAtMs = timers.now();
   await timers.advance(600);
