@@ -48,6 +48,8 @@ export interface AgreedSlot {
   readonly admitsByParty: boolean;
   /** True if the context of an operation names its party. */
   readonly namesParty: boolean;
+  /** True if a salt takes one of the places for the results of timers. */
+  readonly saltsTimers: boolean;
   readonly batch: Batch | undefined;
   /** The version of the rules that the cluster switches to before this slot. */
   readonly upgradeTo?: number | undefined;
@@ -156,6 +158,7 @@ export function replayApplication(
       workMax,
       admitsByParty,
       namesParty,
+      saltsTimers,
       upgradeTo = 0,
     } = log.get(seq) as AgreedSlot;
     const check = (id: string): void => {
@@ -183,7 +186,8 @@ export function replayApplication(
         check(timer === undefined ? `the operation ${JSON.stringify(decoded.value).slice(0, 200)}` : id);
       return output;
     };
-    const due = state.due(header.timestampMs, Math.min(TIMERS_PER_SLOT_MAX, bundleOperationsMax));
+    const places = saltsTimers && bundleOperationsMax > 1 ? bundleOperationsMax - 1 : bundleOperationsMax;
+    const due = state.due(header.timestampMs, Math.min(TIMERS_PER_SLOT_MAX, places));
     let timersWork = 0;
     for (const [i, timer] of due.entries()) {
       if (timersWork >= workMax * MINOR_SHARE) break;

@@ -3,7 +3,7 @@
  * executor that shares no code with the replicas replays the log. Every answer must equal the replay's result for that
  * operation.
  */
-import { DEFAULT_PARAMETERS, type Parameters } from "@narses/core";
+import { behavioursOf, DEFAULT_PARAMETERS, type Parameters } from "@narses/core";
 import { namesParty } from "@narses/execution";
 import type { Application } from "../application.ts";
 import type { EpochBook } from "../epochs/book.ts";
@@ -91,6 +91,7 @@ export function linearizabilityOracle(
         workMax: parameters?.workMax || Infinity,
         admitsByParty: parameters?.admitsByParty === true,
         namesParty: parameters !== undefined && namesParty(parameters),
+        saltsTimers: parameters !== undefined && behavioursOf(parameters).itemisesResults,
         idle: results.map(idleOf),
         deferred: results.map(deferredOf),
       });
