@@ -41,7 +41,7 @@ beforeAll(async () => {
     table: async () => tableEntries(checkpoint.nodes).entries,
     async *pages(tree) {
       for (let bucket = 0; bucket < 2 ** tree.bits; bucket++)
-        if (tree.hasPage(bucket)) yield await checkpoint.page(bucket);
+        if (tree.hasPage(bucket)) yield { bytes: await checkpoint.page(bucket) };
     },
     close: async () => undefined,
   };
@@ -140,7 +140,7 @@ describe("a snapshot is not saved", () => {
       refused({
         pages: () =>
           (async function* () {
-            yield Uint8Array.of(1);
+            yield { bytes: Uint8Array.of(1) };
           })(),
       }),
     ).rejects.toThrow(/does not match the certified hash/);

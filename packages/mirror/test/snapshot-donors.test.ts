@@ -66,8 +66,7 @@ async function read(links: DonorLinks, state: StateCheckpoint = LARGE, forge: Fo
     const tree = await reader.table(bits, (table) => treeOf(table, { hasher, bits, root: state.root }, "of a test"));
     const order = new PageOrder(hasher, tree);
     for await (const { bytes } of reader.allPages(order.copy())) {
-      if (!order.isNext(bytes)) expect.fail("a wrong page was delivered");
-      order.pass(bytes);
+      if (order.accept(bytes) === undefined) expect.fail("a wrong page was delivered");
     }
     expect(order.next).toBeUndefined();
     seen.placesWhileReading = seen.places;

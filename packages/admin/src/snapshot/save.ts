@@ -81,9 +81,7 @@ function sourceOf({ head, state, reader }: OpenSnapshot<VerifiedSnapshotHead>): 
     },
     head,
     table: () => reader.table(bits, verified),
-    async *pages(tree) {
-      for await (const { bytes } of reader.allPages(new PageOrder(hasher, tree))) yield bytes;
-    },
+    pages: (tree) => reader.allPages(new PageOrder(hasher, tree)),
     close: (saved) => reader.close(saved),
   };
 }

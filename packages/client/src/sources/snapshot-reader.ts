@@ -20,8 +20,7 @@ export interface ReaderOptions extends RaceOptions {
 interface Order<Page> {
   readonly next: unknown;
   readonly position: object;
-  isNext(page: Uint8Array): boolean;
-  pass(page: Uint8Array): Page;
+  accept(page: Uint8Array): Page | undefined;
   copy(): Order<Page>;
 }
 
@@ -117,7 +116,8 @@ export class SnapshotReader {
       return this.pages({ part: "pages", ...before.position }, (pages) => {
         const order = before.copy();
         const passed = pages.map((page) => {
-          if (order.isNext(page)) return order.pass(page);
+          const accepted = order.accept(page);
+          if (accepted !== undefined) return accepted;
           throw new NarsesError("SNAPSHOT_INVALID", "it sent pages that do not match the certified state");
         });
         return { passed, order, isAll: order.next === undefined };

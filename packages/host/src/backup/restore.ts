@@ -29,20 +29,23 @@ export async function stagePages(
   pages: AsyncIterable<SnapshotPage>,
 ): Promise<number> {
   let batch = new Map<PageId, Uint8Array>();
+  let hashes = new Map<PageId, Uint8Array | undefined>();
   let waiting = 0;
   let count = 0;
   let writing = Promise.resolve();
   /** The next pages are read and verified while these are written. */
   const write = async (): Promise<void> => {
     await writing;
-    writing = staging.put(batch);
+    writing = staging.put(batch, hashes);
     writing.catch(() => undefined); // The next write, or the end, reports the failure.
     batch = new Map();
+    hashes = new Map();
     waiting = 0;
   };
   try {
     for await (const page of pages) {
       batch.set(idOf(page), page.bytes);
+      hashes.set(idOf(page), page.hash);
       waiting += page.bytes.length;
       if (page.subpage === undefined) count++;
       if (waiting >= BATCH_BYTES || batch.size >= BATCH_PAGES) await write();

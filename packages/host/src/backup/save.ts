@@ -53,10 +53,10 @@ export async function saveSnapshot(
   const writer = await createSnapshotFile(file, { hasher, clusterId, head: source.head, tree });
   try {
     let pages = 0;
-    for await (const page of source.pages(tree)) {
+    for await (const { bytes, hash } of source.pages(tree)) {
       signal?.throwIfAborted();
       const id = writer.next ?? 2 ** bits - 1;
-      await writer.add(bucketOfId(id), page);
+      await writer.add(bucketOfId(id), bytes, hash);
       if (typeof id === "string") continue;
       pages++;
       unawaited(onProgress?.({ seq: of.seq, pages, pagesTotal }));

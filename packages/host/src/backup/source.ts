@@ -32,6 +32,7 @@ import {
   voteLogName,
   type AuthenticatedState,
   type HashTree,
+  type SnapshotPage,
 } from "@narses/storage";
 import { PageOrder, pagesOf } from "@narses/storage/portable";
 import { codecOf, epochStart, recoveryHorizon } from "@narses/runtime";
@@ -49,7 +50,7 @@ export interface StateSource {
   /** Returns the page table, which holds the bucket and the hash of each page. */
   table(): Promise<Uint8Array>;
   /** Yields every page that the table lists, in the table's order, each followed by its subpages. */
-  pages(tree: HashTree): AsyncGenerator<Uint8Array>;
+  pages(tree: HashTree): AsyncGenerator<Pick<SnapshotPage, "bytes" | "hash">>;
   /** Releases the source. `saved` is true if the file was completely written and verified. */
   close(saved: boolean): Promise<void>;
 }
@@ -77,9 +78,7 @@ export async function runningSource(client: Client, replica: number, signal?: Ab
     name: `replica ${replica}`,
     head,
     table: () => reader.table(STATE_BITS_MAX, (table) => table),
-    async *pages(tree) {
-      for await (const { bytes } of reader.allPages(new PageOrder(hasher, tree))) yield bytes;
-    },
+    pages: (tree) => reader.allPages(new PageOrder(hasher, tree)),
     close: (saved) => reader.close(saved),
   };
 }
@@ -199,9 +198,7 @@ export async function stoppedSource(home: string): Promise<StoppedSource> {
       isLocal: true,
       head: epochs.at(header.seq).codec.encodeSnapshotHead({ header, checkpoints, bits: checkpoint.nodes.bits }),
       table: () => Promise.resolve(tableEntries(checkpoint.nodes).entries),
-      async *pages() {
-        for await (const { bytes } of pagesOf(hasher, checkpoint)) yield bytes;
-      },
+      pages: () => pagesOf(hasher, checkpoint),
       close: () => state.close(),
     };
   } catch (error) {

@@ -106,14 +106,16 @@ async function stageAll(
   const runLength = typeof names[0] === "string" ? SUBPAGES_ASKED_MAX : SNAPSHOT_BUCKETS_MAX;
   let claimed = 0;
   let verified = new Map<Name, Uint8Array>();
+  let hashes = new Map<Name, Uint8Array | undefined>();
   let verifiedBytes = 0;
   let writing = Promise.resolve();
   /** Resolves when this write has begun, so that only a few batches are in memory. */
   const write = async (): Promise<void> => {
-    const [batch, earlier] = [verified, writing];
+    const [batch, known, earlier] = [verified, hashes, writing];
     verified = new Map();
+    hashes = new Map();
     verifiedBytes = 0;
-    writing = earlier.then(() => staging.put(batch));
+    writing = earlier.then(() => staging.put(batch, known));
     writing.catch(() => undefined); // The next write, or the end, reports the failure.
     await earlier;
   };
@@ -124,7 +126,10 @@ async function stageAll(
       claimed = end;
       while (done < end) {
         const { pages, bytes } = await fetchFrom(reader, missing, done, end);
-        for (const page of pages) verified.set(names[done++] ?? 0, page);
+        for (const page of pages) {
+          verified.set(names[done] ?? 0, page);
+          hashes.set(names[done] ?? 0, missing.hashAt(done++));
+        }
         verifiedBytes += bytes;
         onPages();
         if (verifiedBytes >= STAGED_BYTES_MIN || verified.size >= STAGED_PAGES_MIN) await write();

@@ -78,7 +78,8 @@ class Reading implements SnapshotFile {
       const part = `page ${bucket}`;
       const size = getU32(this.#view(4) ?? (await this.#take(4, part)), 0);
       const bytes = size > STATE_PAGE_BYTES_MAX ? undefined : (this.#view(size) ?? (await this.#take(size, part)));
-      if (bytes === undefined || !order.isNext(bytes)) {
+      const page = bytes && order.accept(bytes);
+      if (page === undefined) {
         throw invalidSnapshot(
           this.file,
           part,
@@ -86,7 +87,7 @@ class Reading implements SnapshotFile {
           { bucket },
         );
       }
-      yield order.pass(bytes);
+      yield page;
     }
     if (this.position < this.size)
       throw invalidSnapshot(this.file, "end", `${this.size - this.position} bytes follow its last page`);

@@ -10,7 +10,7 @@ import { NarsesError, type Digest, type Hasher } from "@narses/core";
 import { putU32 } from "../bytes.ts";
 import { errnoOf } from "../files/file-system.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
-import { bucketOfId, type PageId } from "../split/names.ts";
+import type { PageId } from "../split/names.ts";
 import { PageOrder } from "../split/page-order.ts";
 import type { HashTree } from "../state/tree.ts";
 import { encodePrelude, ENTRY_BYTES, invalidSnapshot, tableEntries } from "./layout.ts";
@@ -31,10 +31,11 @@ export interface SnapshotWriter {
   /** The page or subpage that must be added next. It is undefined after the last one. */
   readonly next: PageId | undefined;
   /**
-   * Adds the next non-empty page. Pages must come in ascending order of bucket, each followed by its subpages.
+   * Adds the next non-empty page. Pages must come in ascending order of bucket, each followed by its subpages. A
+   * caller that has hashed the page passes that `hash`.
    * @throws NarsesError SNAPSHOT_INVALID if the page does not match the tree, or DISK_FAILED.
    */
-  add(bucket: number, page: Uint8Array): Promise<void>;
+  add(bucket: number, page: Uint8Array, hash?: Uint8Array): Promise<void>;
   /** Makes the file durable under its final name, and returns its size in bytes. Call it after adding all pages. */
   finish(): Promise<number>;
   /** Deletes the unfinished file. It has no effect after `finish`. */
@@ -80,8 +81,9 @@ class Writing implements SnapshotWriter {
     );
   }
 
-  async add(bucket: number, page: Uint8Array): Promise<void> {
-    if (!this.#order.isNext(page) || bucketOfId(this.#order.next ?? -1) !== bucket) {
+  async add(bucket: number, page: Uint8Array, hash?: Uint8Array): Promise<void> {
+    const accepted = this.#order.accept(page, hash);
+    if (accepted?.bucket !== bucket) {
       throw invalidSnapshot(
         this.#file,
         `page ${bucket}`,
@@ -89,7 +91,7 @@ class Writing implements SnapshotWriter {
         { bucket },
       );
     }
-    if (this.#order.pass(page).subpage !== undefined) this.#hasSubpages = true;
+    if (accepted.subpage !== undefined) this.#hasSubpages = true;
     await this.#write(u32(page.length), page);
   }
 

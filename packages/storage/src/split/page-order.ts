@@ -11,6 +11,8 @@ export interface SnapshotPage {
   /** The name of the subpage, unless this is the page of the bucket itself. */
   readonly subpage?: string;
   readonly bytes: Uint8Array;
+  /** The hash of these bytes, if it was computed to verify them. Hashing is the largest cost of a transfer. */
+  readonly hash?: Uint8Array | undefined;
 }
 
 export const idOf = ({ bucket, subpage }: Pick<SnapshotPage, "bucket" | "subpage">): PageId => subpage ?? bucket;
@@ -49,9 +51,11 @@ export class PageOrder {
     return copy;
   }
 
-  isNext(page: Uint8Array): boolean {
-    if (this.next === undefined) return false;
-    return bytesEqual(this.#hasher.sha256(page), this.#pending.at(-1)?.hash ?? this.#tree.node(0, this.#bucket));
+  /** Moves past the next page, if it has these bytes. Otherwise the result is undefined. */
+  accept(bytes: Uint8Array, hash: Uint8Array = this.#hasher.sha256(bytes)): SnapshotPage | undefined {
+    if (this.next === undefined) return undefined;
+    const isNext = bytesEqual(hash, this.#pending.at(-1)?.hash ?? this.#tree.node(0, this.#bucket));
+    return isNext ? { ...this.pass(bytes), hash } : undefined;
   }
 
   /** Moves past the next page, which must have been verified. */

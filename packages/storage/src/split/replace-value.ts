@@ -38,7 +38,7 @@ export async function* replacingValue(
     hashBelow?.set(hash);
     const bytes = hashBelow === undefined ? withValue(bucket, page.bytes, key, value) : page.bytes;
     hash = hasher.sha256(bytes);
-    yield { ...page, bytes };
+    yield { ...page, bytes, hash };
   }
   if (path.length > 0) tree.setLeaf(bucket, hash);
 }

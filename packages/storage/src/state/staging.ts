@@ -20,9 +20,9 @@ export interface StateStaging {
   readonly staged: ReadonlyMap<number, Uint8Array>;
   /**
    * Stages verified pages by bucket, and subpages by name. They are durable when the promise resolves. A page without
-   * bytes empties its bucket.
+   * bytes empties its bucket. `hashes` has those that the caller has computed to verify the pages.
    */
-  put(pages: ReadonlyMap<number | string, Uint8Array>): Promise<void>;
+  put(pages: ReadonlyMap<PageId, Uint8Array>, hashes?: ReadonlyMap<PageId, Uint8Array | undefined>): Promise<void>;
   /**
    * Returns subpages of the state of `tree` that are neither staged nor live. Call it when all pages of that tree are
    * here, and again after staging what it returned, until it returns nothing.
@@ -72,10 +72,10 @@ class Staging implements StateStaging {
   }
 
   /** Takes note of a page that the backend has staged. */
-  note(id: PageId, page: Uint8Array): void {
+  note(id: PageId, page: Uint8Array, known?: Uint8Array): void {
     const { hasher, live } = this.#options;
     if (typeof id === "number" && id >= 2 ** live.bits) return;
-    const hash = leafHash(hasher, page);
+    const hash = known ?? leafHash(hasher, page);
     if (typeof id === "string") {
       if (this.#search?.subpages.used.has(id) === true) this.#search = undefined;
       this.#subpages.set(id, toHex(hash));
@@ -96,9 +96,12 @@ class Staging implements StateStaging {
     return this.#staged;
   }
 
-  async put(pages: ReadonlyMap<PageId, Uint8Array>): Promise<void> {
+  async put(
+    pages: ReadonlyMap<PageId, Uint8Array>,
+    hashes?: ReadonlyMap<PageId, Uint8Array | undefined>,
+  ): Promise<void> {
     await this.#options.backend.write({ staged: pages });
-    for (const [id, page] of pages) this.note(id, page);
+    for (const [id, page] of pages) this.note(id, page, hashes?.get(id));
   }
 
   async missingSubpages(tree: HashTree): Promise<readonly Reference[]> {
