@@ -8,9 +8,12 @@ const NUMBER_CHARACTERS = "0123456789.eE+-";
 
 /** Returns the offset after the string that starts at `start`. */
 function endOfString(text: string, start: number): number {
-  let at = start + 1;
-  while (at < text.length && text[at] !== '"') at += text[at] === "\\" ? 2 : 1;
-  return at + 1;
+  for (let end = text.indexOf('"', start + 1); end >= 0; end = text.indexOf('"', end + 1)) {
+    let escapes = 0;
+    while (text[end - 1 - escapes] === "\\") escapes++;
+    if (escapes % 2 === 0) return end + 1;
+  }
+  return text.length;
 }
 
 /** Returns the offset after the number that starts at `start`. */
@@ -47,4 +50,7 @@ export function parseProofJson(text: string): unknown {
 export const jsonProblem = (error: unknown): string => (error instanceof RangeError ? error.message : "is not JSON");
 
 /** Node's decoder would skip other characters silently. */
-export const isBase64 = (text: string): boolean => /^[A-Za-z0-9+/]+={0,2}$/.test(text);
+export function isBase64(text: string): boolean {
+  const padding = text.search(/[^A-Za-z0-9+/]/);
+  return padding < 0 ? text !== "" : padding > 0 && ["=", "=="].includes(text.slice(padding));
+}

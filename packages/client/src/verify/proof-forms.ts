@@ -40,7 +40,7 @@ export function* documentsIn(text: string): Generator<DocumentText> {
   let counted = 0;
   for (let found = filled.exec(text); found !== null; found = filled.exec(text)) {
     const start = text.lastIndexOf("\n", found.index) + 1;
-    for (; counted < start; counted++) if (text[counted] === "\n") line++;
+    for (; counted < start; counted = endOfLine(text, counted) + 1) line++;
     filled.lastIndex = endOfDocument(text, start);
     yield { line, text: text.slice(start, filled.lastIndex) };
   }
