@@ -129,6 +129,9 @@ export {
   type AgreedBlock,
 } from "./verify/verifier.ts";
 export { BlockFeed } from "./blocks/block-feed.ts";
+export { agreedBlocks } from "./blocks/block-stream.ts";
+export { decodedResult, decodedValue } from "./blocks/decode-block.ts";
+export { INSPECTED_LISTS, type Inspect, type InspectedPage, type InspectRequest } from "./live/inspect-api.ts";
 export {
   FOLLOW_BLOCKS_MAX,
   FOLLOW_CALL,

@@ -24,7 +24,9 @@ export {
   eventsOf,
   withEvents,
   type OperationResult,
+  hasFailed,
   isNotExecuted,
+  isRepeated,
 } from "./client/result.ts";
 export { CALL_RESULT_BYTES_MAX } from "./client/client-frames.ts";
 export { needsSingleReplies } from "./client/single-reply.ts";

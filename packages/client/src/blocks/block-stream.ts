@@ -1,6 +1,7 @@
 /** Implements `client.blocks`. */
 import { NarsesError } from "@narses/core";
 import { checkFromZero } from "../options.ts";
+import type { AgreedBlock } from "../verify/verifier.ts";
 import { BlockFeed, type BlockFeedOptions } from "./block-feed.ts";
 import { decodeAgreedBlock, type DecodedBlock } from "./decode-block.ts";
 
@@ -16,8 +17,15 @@ export interface BlocksOptions {
 
 export async function* streamBlocks(
   feedOptions: BlockFeedOptions,
-  { from = 1, to = Infinity, signal }: BlocksOptions,
+  options: BlocksOptions,
 ): AsyncGenerator<DecodedBlock, void, undefined> {
+  for await (const agreed of agreedBlocks(feedOptions, options)) yield decodeAgreedBlock(agreed);
+}
+
+export async function* agreedBlocks(
+  feedOptions: BlockFeedOptions,
+  { from = 1, to = Infinity, signal }: BlocksOptions,
+): AsyncGenerator<AgreedBlock, void, undefined> {
   checkFromZero("from", from);
   checkFromZero("to", to);
   signal?.throwIfAborted();
@@ -36,7 +44,7 @@ export async function* streamBlocks(
           { seq },
         );
       }
-      yield decodeAgreedBlock(agreed);
+      yield agreed;
     }
   } finally {
     signal?.removeEventListener("abort", abort);

@@ -35,12 +35,12 @@ export interface DecodedBlock<Op = unknown, Event = unknown> {
   readonly events: readonly Event[];
 }
 
-function valueOf(bytes: Uint8Array): unknown {
+export function decodedValue(bytes: Uint8Array): unknown {
   const decoded = decodePayload(bytes);
   return decoded.ok ? decoded.value : undefined;
 }
 
-function resultOf(bytes: Uint8Array = new Uint8Array(0)): OperationResult {
+export function decodedResult(bytes: Uint8Array = new Uint8Array(0)): OperationResult {
   const decoded = decodeResult(bytes);
   return decoded.ok ? decoded.value : { status: "not-executed", code: "UNREADABLE", message: decoded.rejection.detail };
 }
@@ -54,12 +54,12 @@ export function decodeAgreedBlock({ block: { header, batch, results }, hash }: A
       publicKey: toHex(publicKey),
       session,
       rid: ridFirst + j,
-      operation: valueOf(payload),
-      result: resultOf(results[i]?.[j]),
+      operation: decodedValue(payload),
+      result: decodedResult(results[i]?.[j]),
     })),
   );
   // The results of the timers follow those of the bundles, but the timers ran first.
   const inOrder = [...results.slice(bundles.length), ...results.slice(0, bundles.length)].flat();
-  const events = inOrder.flatMap((result) => eventsOf(result)).map(valueOf);
+  const events = inOrder.flatMap((result) => eventsOf(result)).map(decodedValue);
   return { seq: header.seq, hash, time: header.timestampMs, operations, events };
 }

@@ -54,11 +54,14 @@ export interface SlotTime {
   readonly seed: () => Uint8Array;
 }
 
+interface RanTimers {
+  readonly results: readonly Uint8Array[];
+  readonly fired: readonly Timer[];
+  readonly failed: readonly FailedTimer[];
+}
+
 /** Runs the due timers in order and returns their encoded results. Timers beyond the slot's limits stay due. */
-export function runDue(
-  options: DueOptions,
-  slot: SlotTime,
-): { readonly results: readonly Uint8Array[]; readonly fired: number; readonly failed: readonly FailedTimer[] } {
+export function runDue(options: DueOptions, slot: SlotTime): RanTimers {
   const { meter, onWork } = options;
   // The salt takes one place in the list of results.
   const places = Math.max(1, options.parameters.bundleOperationsMax - (options.does.itemisesResults ? 1 : 0));
@@ -80,8 +83,8 @@ export function runDue(
     if (decoded.ok && decoded.value.status !== "ok")
       failed.push({ id: timer.id, seq: slot.seq, code: decoded.value.code, message: decoded.value.message });
   }
-  const fired = results.length;
-  if (fired > 0 && options.does.itemisesResults) results.push(saltOf(options.state));
+  const fired = timers.slice(0, results.length);
+  if (fired.length > 0 && options.does.itemisesResults) results.push(saltOf(options.state));
   return { results, fired, failed };
 }
 

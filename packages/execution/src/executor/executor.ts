@@ -40,6 +40,7 @@ import { keptRecord, type Session } from "../sessions/session.ts";
 import { readTable, SessionTable } from "../sessions/session-table.ts";
 import { SlotReplies } from "../sessions/slot-replies.ts";
 import { replyKey } from "../state/state-keys.ts";
+import type { Timer } from "../timers/timers.ts";
 import { meterFor } from "../work/meter.ts";
 import { ResultRoom } from "../work/result-room.ts";
 import { SlotWork, priorityIn } from "../work/slot-work.ts";
@@ -58,6 +59,8 @@ export interface ExecutedSlot {
   /** The Merkle tree over the result leaves, in batch order. Replies take their audit paths from it. */
   readonly resultTree: MerkleTree;
   readonly operations: number;
+  /** The timers that ran. The block holds only their results. */
+  readonly timers?: readonly Timer[];
   readonly failedTimers?: readonly FailedTimer[];
   /** Undefined when the slot evicted no session. */
   readonly evictions: Evictions | undefined;
@@ -211,7 +214,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
         stateRoot: hasOwnStateRoot(parameters, seq) ? state.root() : parent.header.stateRoot,
       };
       head = { header, hash: blockHash(hasher, header) };
-      const operations = ordered + timers.fired;
+      const operations = ordered + timers.fired.length;
       logger.debug({ seq, operations, block: head.hash }, "slot executed");
       return {
         block: { header, batch, results, certificate },
@@ -219,6 +222,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
         bundles,
         resultTree,
         operations,
+        timers: timers.fired,
         failedTimers: timers.failed,
         evictions: evictionsOf(bundles, state),
       };

@@ -101,11 +101,16 @@ export function dueTimers(state: StateReader, time: number, limit: number): read
   return ids.flatMap((id) => readTimer(state, id) ?? []);
 }
 
-/** Yields every timer, earliest first. */
-export function* allTimers(state: StateReader): Generator<Timer> {
-  for (let after: string | undefined = ""; after !== undefined;) {
+export const timerPlace = (timer: Timer): string => indexKey(timer);
+
+/** Yields every timer, earliest first. With the `timerPlace` of a timer as `start`, it begins after that one. */
+export function* allTimers(state: StateReader, start: string = ""): Generator<Timer> {
+  for (let after: string | undefined = start; after !== undefined;) {
     const keys: readonly string[] = indexedKeys(state, INDEX, keyBounds({ after, limit: RANGE_LIMIT_MAX }));
-    yield* keys.flatMap((key) => readTimer(state, key.slice(TIME_DIGITS)) ?? []);
+    for (const key of keys) {
+      const timer = readTimer(state, key.slice(TIME_DIGITS));
+      if (timer !== undefined) yield timer;
+    }
     after = keys[RANGE_LIMIT_MAX - 1];
   }
 }

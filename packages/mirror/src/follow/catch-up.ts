@@ -37,6 +37,9 @@ export interface CatchUp {
   readonly timers: Timers;
   /** Only a state after this slot is of use. */
   readonly after: number;
+  /** Only a state before this slot is of use. */
+  readonly before?: number;
+  readonly signal?: AbortSignal;
   /** Called each time that verified pages have arrived. */
   readonly onPages: () => void;
   /** Hears of a replica that failed or lied. */
@@ -143,19 +146,19 @@ async function stageAll(
  */
 export async function catchUpFrom(
   replicas: readonly number[],
-  { client, state, timers, after, onPages, onFailure, onSwitch }: CatchUp,
+  { client, state, timers, after, before = Infinity, signal, onPages, onFailure, onSwitch }: CatchUp,
 ): Promise<{ readonly header: BlockHeader; readonly donor: number }> {
   const bits = state.bucketBits;
   const accept = (bytes: Uint8Array): VerifiedSnapshotHead => {
     const head = acceptSnapshotHead(client.epochs, bytes);
-    if (head.seq <= after)
+    if (head.seq <= after || head.seq >= before)
       throw new NarsesError("UNAVAILABLE", `its newest certified state is that of block ${head.seq}`);
     if (head.bits !== bits) throw invalid(`its state has 2^${head.bits} pages, and not 2^${bits}`);
     return head;
   };
   const { f } = client.epochs.current.cluster;
   const call = client.call.bind(client);
-  const { state: offered, reader } = await openSnapshot({ call, timers, replicas, f, accept, onFailure });
+  const { state: offered, reader } = await openSnapshot({ call, timers, replicas, f, accept, onFailure, signal });
   const { header } = offered;
   try {
     const certified = { hasher, bits, root: header.stateRoot };

@@ -2,7 +2,7 @@
 import { NarsesError, originOf, toHex, type Application, type BlockHeader, type Logger } from "@narses/core";
 import { BlockFeed, requestCheckpoint, Signal, type AgreedBlock, type AppClient, type Timers } from "@narses/client";
 import { hasher } from "@narses/crypto";
-import { CONFIG_KEY } from "@narses/execution";
+import { CONFIG_KEY, type ExecutedSlot } from "@narses/execution";
 import { genesisHeader, openHeads } from "@narses/runtime";
 import { memoryBlockStore, type AuthenticatedState } from "@narses/storage/portable";
 import { catchUpFrom } from "./catch-up.ts";
@@ -26,6 +26,8 @@ export interface FollowerOptions {
   /** Called with each key of the state that a block writes. */
   readonly onWrite: (key: string) => void;
   readonly onBlock: (block: AgreedBlock) => void;
+  /** Called before `onBlock`, with what only the execution of the block shows. */
+  readonly onExecuted?: ((block: AgreedBlock, executed: ExecutedSlot) => void) | undefined;
   readonly onReset: (seq: number) => void;
   /** Returns false if a listener relies on every block, and would not hear of a snapshot. */
   readonly maySkipBlocks: () => boolean;
@@ -109,10 +111,11 @@ export class Follower {
     if (this.chain !== chain) return false;
     // If the block fails, nobody may read what it has left of the state.
     this.chain = undefined;
-    chain.execute(agreed);
+    const executed = chain.execute(agreed);
     this.chain = chain;
     this.obstacle = undefined;
     this.progress++;
+    this.#options.onExecuted?.(agreed, executed);
     onBlock(agreed);
     onProgress();
     if (!isDelivered()) await this.#waitForListeners();

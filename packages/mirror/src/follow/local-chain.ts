@@ -26,6 +26,7 @@ import {
   partyIn,
   queryInPlace,
   readInPlace,
+  type ExecutedSlot,
   type Executor,
   type Head,
 } from "@narses/execution";
@@ -78,15 +79,16 @@ export class LocalChain {
    * Executes the next block. After a failure the state is of no use.
    * @throws NarsesError APP_VERSION, and the failures of the disk.
    */
-  execute({ block, hash }: AgreedBlock): void {
+  execute({ block, hash }: AgreedBlock): ExecutedSlot {
     const { seq, batchDigest } = block.header;
     if (block.header.parent !== this.#head.hash) throw diverged(seq - 1, this.#head.hash, block.header.parent);
     const certificate: CommitCertificate = { view: view(0), seq, digest: batchDigest, commits: [] };
     const executor = this.#executorFor(seq);
     this.#abandoned.next(block);
-    executor.execute(seq, block.batch, certificate);
+    const executed = executor.execute(seq, block.batch, certificate);
     if (executor.head.hash !== hash) throw diverged(seq, executor.head.hash, hash);
     this.#head = executor.head;
+    return executed;
   }
 
   /** Answers a question from the state as it is, without any limit on the answer's size. */

@@ -11,7 +11,7 @@ import {
 } from "@narses/client";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { Deliveries, MIRROR_HOLD_MS_MAX, type ListenerScope } from "./deliveries.ts";
-import { Follower } from "./follower.ts";
+import { Follower, type FollowerOptions } from "./follower.ts";
 import { Freshness } from "./freshness.ts";
 import { bytesOfBlock, CALL_BYTES, lazyBlock } from "./lazy-block.ts";
 import type { LocalChain } from "./local-chain.ts";
@@ -27,7 +27,7 @@ const MIRROR_CLOSE_MS_MAX = 10_000;
 /** A starting mirror lets its listeners work through the missed blocks for this long. It then runs ahead of them. */
 const MIRROR_START_HOLD_MS_MAX = 300_000;
 
-export interface MirrorParts extends MirrorListeners {
+export interface MirrorParts extends MirrorListeners, Pick<FollowerOptions, "onExecuted"> {
   /** The mirror closes the client and the state. */
   readonly client: AppClient;
   readonly state: AuthenticatedState;
@@ -186,6 +186,11 @@ export class RunningMirror implements Mirror {
 
   read<T>(read: (context: QueryContext) => T): T {
     return this.#use((chain) => chain.read(read));
+  }
+
+  /** Like `read`, but with the whole state, which also holds the timers. */
+  readState<T>(read: (reading: ReturnType<LocalChain["reading"]>) => T): T {
+    return this.#use((chain) => read(chain.reading()));
   }
 
   hold(): ReturnType<LocalChain["hold"]> {

@@ -7,7 +7,7 @@ import { silentLogger } from "@narses/runtime";
 import { CACHE_BYTES_MIN, memoryStateStore, openStateCopy, type AuthenticatedState } from "@narses/storage";
 import type { TimeLimit } from "../live/answerer.ts";
 import type { Mirror, MirrorListeners } from "./mirror-api.ts";
-import { RunningMirror } from "./mirror.ts";
+import { RunningMirror, type MirrorParts } from "./mirror.ts";
 
 /** The options of a mirror, apart from those of its client. */
 export interface MirrorOptions<Op = unknown, Event = unknown> extends MirrorListeners<Op, Event> {
@@ -87,7 +87,7 @@ export async function openMirror(client: AppClient, app: Application, options: M
 export async function startMirror(
   client: AppClient,
   app: Application,
-  options: MirrorOptions,
+  options: MirrorOptions & Pick<MirrorParts, "onExecuted">,
   within: TimeLimit | undefined,
 ): Promise<RunningMirror> {
   const { dir, startMs = START_MS_DEFAULT, signal } = options;

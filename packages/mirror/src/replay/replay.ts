@@ -6,7 +6,14 @@ import { mkdirSync, readdirSync } from "node:fs";
 import { NarsesError, view, type Block, type ClusterConfig, type StateMachine } from "@narses/core";
 import { Epochs, verifySnapshotHead, type Membership, type OperationPlace } from "@narses/client";
 import { hasher } from "@narses/crypto";
-import { AbandonedInChain, checkAppVersion, createExecutor, type Executor, type Head } from "@narses/execution";
+import {
+  AbandonedInChain,
+  checkAppVersion,
+  createExecutor,
+  type ExecutedSlot,
+  type Executor,
+  type Head,
+} from "@narses/execution";
 import { openHeads, silentLogger as logger } from "@narses/runtime";
 import {
   memoryBlockStore,
@@ -35,12 +42,12 @@ export interface Replay {
   close(): Promise<void>;
 }
 
-class ChainReplay implements Replay {
+export class ChainReplay implements Replay {
   /** The block after which the replay has begun. */
   readonly start: Head;
+  readonly state: AuthenticatedState;
   readonly #epochs: Epochs;
   readonly #app: StateMachine;
-  readonly #state: AuthenticatedState;
   readonly #inChain: AbandonedInChain;
   #executing: { readonly epoch: Membership; readonly executor: Executor } | undefined;
 
@@ -48,21 +55,34 @@ class ChainReplay implements Replay {
     this.start = start;
     this.#epochs = epochs;
     this.#app = app;
-    this.#state = state;
+    this.state = state;
     this.#inChain = new AbandonedInChain(epochs);
   }
 
+  /** The block after which the state is what it is now. */
+  get head(): Head {
+    return this.#executing?.executor.head ?? this.start;
+  }
+
   async execute(block: Block): Promise<void> {
-    const { seq, batchDigest: digest } = block.header;
+    const { seq } = block.header;
     if (seq < this.start.header.seq) return;
     if (seq === this.start.header.seq) return requireSame(block, { ...block, header: this.start.header });
+    await this.next(block);
+  }
+
+  /** Executes the block after `head`, and returns what the executor knows about it. */
+  async next(block: Block): Promise<ExecutedSlot> {
+    const { seq, batchDigest: digest } = block.header;
     const { epoch, executor } = this.#executorFor(seq);
     if (seq !== executor.head.header.seq + 1) throw missingBlocks(executor.head.header.seq, seq);
     this.#inChain.next(block);
-    requireSame(block, executor.execute(seq, block.batch, { view: view(0), seq, digest, commits: [] }).block);
+    const executed = executor.execute(seq, block.batch, { view: view(0), seq, digest, commits: [] });
+    requireSame(block, executed.block);
     // This lets the state drop what it keeps about its changes.
-    if (seq % epoch.cluster.parameters.checkpointInterval === 0) await this.#state.checkpoint(seq);
-    await this.#state.writeEarly?.();
+    if (seq % epoch.cluster.parameters.checkpointInterval === 0) await this.state.checkpoint(seq);
+    await this.state.writeEarly?.();
+    return executed;
   }
 
   abandoned(): readonly OperationPlace[] {
@@ -71,16 +91,16 @@ class ChainReplay implements Replay {
   }
 
   close(): Promise<void> {
-    return this.#state.close();
+    return this.state.close();
   }
 
   /** Each epoch has its own limits and may have its own rules. */
   #executorFor(seq: number): { readonly epoch: Membership; readonly executor: Executor } {
     const epoch = this.#epochs.at(seq);
     if (this.#executing?.epoch === epoch) return this.#executing;
-    const parts = { state: this.#state, app: this.#app, hasher, logger, epoch, intercept: this.#inChain.intercept };
+    const parts = { state: this.state, app: this.#app, hasher, logger, epoch, intercept: this.#inChain.intercept };
     checkAppVersion(parts.state, parts.app, epoch.cluster);
-    const head = this.#executing?.executor.head ?? this.start;
+    const { head } = this;
     this.#executing = { epoch, executor: createExecutor({ ...parts, parameters: epoch.cluster.parameters, head }) };
     return this.#executing;
   }
@@ -111,7 +131,15 @@ export async function openReplay(
 ): Promise<Replay> {
   const epochs = new Epochs(cluster);
   const layout = { hasher, bucketBits: cluster.parameters.stateBits };
-  const state = await (dir === undefined ? memoryStateStore(layout) : newStateIn(dir, layout));
+  return replayFromGenesis(epochs, app, await (dir === undefined ? memoryStateStore(layout) : newStateIn(dir, layout)));
+}
+
+/** The replay owns the empty state, which is closed even if this fails. */
+export async function replayFromGenesis(
+  epochs: Epochs,
+  app: StateMachine,
+  state: AuthenticatedState,
+): Promise<ChainReplay> {
   try {
     const parts = { epochs, app, state, blocks: memoryBlockStore(), hasher, logger };
     const { genesis } = await openHeads({ ...epochs.first, ...parts, mustExist: false });
@@ -127,7 +155,7 @@ export async function openReplayAfter(
   snapshot: string,
   cluster: ClusterConfig,
   app: StateMachine,
-): Promise<Replay & { readonly start: Head }> {
+): Promise<ChainReplay> {
   const { state, header } = await snapshotInMemory(snapshot, hasher, (head) => verifySnapshotHead(head, cluster));
   return new ChainReplay(new Epochs(cluster), app, state, { header, hash: blockHash(hasher, header) });
 }
