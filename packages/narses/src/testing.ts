@@ -2,6 +2,7 @@
 export { assertSimulation, createTestBench, testKey, testSigningKey } from "@narses/simulator";
 export type {
   Asking,
+  RepeatedOperation,
   SimulationOptions,
   SimulationSummary,
   TestBench,

@@ -36,5 +36,6 @@ export { PRICES } from "./costs/setting.ts";
 export { describeDistances, LAYOUTS, type Distances } from "./links/distances.ts";
 export { ddmin } from "./minimise/ddmin.ts";
 export { assertSimulation, type SimulationOptions, type SimulationSummary } from "./kit/assert-simulation.ts";
+export type { RepeatedOperation } from "./kit/bench-block.ts";
 export { testKey, testSigningKey, type Asking } from "./kit/bench-keys.ts";
 export { createTestBench, type TestBench, type TestBenchOptions } from "./kit/test-bench.ts";

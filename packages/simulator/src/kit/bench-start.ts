@@ -56,8 +56,11 @@ function decodeHead(file: string, bytes: Uint8Array): SnapshotHead {
   throw new NarsesError("SNAPSHOT_INVALID", message, { file, part: "certificate" });
 }
 
+export const readSnapshot = (file: string): Promise<Start> =>
+  snapshotInMemory(file, hasher, (bytes) => decodeHead(file, bytes));
+
 export async function startFromSnapshot(app: Application, file: string): Promise<Start> {
-  const start = await snapshotInMemory(file, hasher, (bytes) => decodeHead(file, bytes));
+  const start = await readSnapshot(file);
   checkAppVersion(start.state, app, {});
   return start;
 }

@@ -44,6 +44,13 @@ import {
 import { silentLogger } from "@narses/runtime";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { blockHash, createCodec, decodeResult, encodePayload, type Codec, type OperationResult } from "@narses/wire";
+import {
+  repeatSaved,
+  startBeforeBlock,
+  type ExecutorParts,
+  type RepeatedOperation,
+  type SavedBlock,
+} from "./bench-block.ts";
 import { signerOf, testKey, type Asking } from "./bench-keys.ts";
 import { hasParty, passesMayRead } from "./bench-readers.ts";
 import { startFromGenesis, startFromSnapshot, type Start } from "./bench-start.ts";
@@ -64,6 +71,11 @@ export interface TestBenchOptions {
    * but not the signatures.
    */
   readonly snapshot?: string;
+  /**
+   * The folder that `narses block --save` has written. The bench has the state before that block, and the parameters of
+   * its cluster. It takes rules that the cluster has not approved.
+   */
+  readonly block?: string;
   /**
    * With "open", any key may submit and ask, as in a cluster that does not admit by party. By default, a key needs a
    * party from the first version of the rules that has `partyOf`.
@@ -131,6 +143,15 @@ export interface TestBench<
    */
   upgrade(version?: number, options?: { readonly failTimers?: boolean }): void;
   /**
+   * Executes the block of the option `block` with its own time, keys and random numbers. It returns the timers and the
+   * operations, each with its `result` on the bench and the `recorded` one. Every bench from `createTestBench` has it.
+   *
+   * @throws AssertionError with the cause if the application fails.
+   * @example
+   * for (const { result, recorded } of bench.repeatBlock()) assert.deepEqual(result, recorded);
+   */
+  repeatBlock?(): readonly RepeatedOperation[];
+  /**
    * The units of work of the last operation or question. After `advance`, it is that of the most expensive timer.
    * Every bench from `createTestBench` has it.
    *
@@ -149,6 +170,7 @@ export interface TestBench<
 }
 
 interface BenchSetup extends Start {
+  readonly saved?: SavedBlock;
   readonly time: number;
   readonly parameters: Parameters;
   readonly isOpen: boolean;
@@ -200,16 +222,19 @@ class Bench implements TestBench {
 
   /** Returns an executor for the version in force, as a replica makes one for each epoch. */
   #executorAt(head: Head): Executor {
-    const { state, parameters: given, isOpen } = this.#setup;
-    const app = this.#app;
-    this.#admitsByParty ||= !isOpen && rulesAt(app, this.version).partyOf !== undefined;
+    this.#admitsByParty ||= !this.#setup.isOpen && rulesAt(this.#app, this.version).partyOf !== undefined;
+    return createExecutor({ ...this.#executorParts(), hasher, head });
+  }
+
+  #executorParts(): ExecutorParts {
+    const { state, parameters: given } = this.#setup;
     const onWork = (units: number): void => {
       this.work = units;
       this.#workPeak = Math.max(this.#workPeak, units);
     };
     // The executor counts work only under a budget.
     const parameters = { ...given, workMax: given.workMax || Infinity, admitsByParty: this.#admitsByParty };
-    return createExecutor({ state, app, hasher, head, parameters, onWork, logger: this.#logger });
+    return { state, app: this.#app, parameters, onWork, logger: this.#logger };
   }
 
   get version(): number {
@@ -232,6 +257,19 @@ class Bench implements TestBench {
     const { publicKey } = signerOf(asking);
     if (this.#admitsByParty && !hasParty(judging, publicKey)) return false;
     return passesMayRead(judging, publicKey);
+  }
+
+  repeatBlock(): readonly RepeatedOperation[] {
+    const { saved, header } = this.#setup;
+    if (saved === undefined) throw new TypeError("pass the folder of `narses block --save` as the option `block`");
+    if (this.#executor.head.header.seq !== header.seq)
+      throw new TypeError("the bench has executed a block already, so create another one to repeat the saved block");
+    const { slot, operations } = this.#tables.watch(() => repeatSaved(saved, header, this.#executorParts()));
+    this.#executor = this.#executorAt({ header: slot.block.header, hash: slot.hash });
+    this.time = Math.max(this.time, slot.block.header.timestampMs);
+    for (const { result } of operations) if (result.status === "ok") this.events.push(...(result.events ?? []));
+    this.#throwFailure();
+    return operations;
   }
 
   advance(ms: number): void {
@@ -349,21 +387,28 @@ function warnOfSource(): void {
 export async function createTestBench<Op, Result, Question, Answer, Types extends AppTypes = AppTypes>(
   app: Application<Op, Result, Question, Answer, Types>,
   options: TestBenchOptions = {},
-): Promise<TestBench<Op, Result, Question, Answer, Types> & { readonly work: number }> {
-  const { workMax, snapshot, clients, guard = true } = options;
+): Promise<TestBench<Op, Result, Question, Answer, Types> & Required<Pick<TestBench, "work" | "repeatBlock">>> {
+  const { workMax, snapshot, block, clients, guard = true } = options;
   if (clients !== undefined && clients !== "open")
     throw new TypeError(`\`clients\` must be "open", got ${JSON.stringify(clients)}. Leave it out to admit by party`);
-  const parameters = { ...TODAYS_PARAMETERS, ...(workMax !== undefined && { workMax }) };
   if (guard && rulesFolderOf(app) === undefined) warnOfSource();
   const running: Application = guard ? guardWith(app as Application, { refusesUnknown: true }) : app;
   if (snapshot !== undefined && (options.genesis ?? options.version) !== undefined)
     throw new TypeError("a snapshot brings its own state, so it cannot be combined with `genesis` or `version`");
+  if (block !== undefined && (snapshot ?? options.genesis ?? options.version) !== undefined)
+    throw new TypeError("a saved block brings its own state, so leave out `snapshot`, `genesis` and `version`");
+  const before = block === undefined ? undefined : await startBeforeBlock(block);
+  const ofCluster = before?.saved.epoch.cluster.parameters;
+  const parameters = { ...(ofCluster ?? TODAYS_PARAMETERS), ...(workMax !== undefined && { workMax }) };
   const keys = ["alice", "bob", "carol"].map(testKey);
   const tables = new TableWatcher("used");
-  const start = await (snapshot === undefined
-    ? startFromGenesis(running, { ...options, keys, tables, isOrdered: parameters.orderedKeys === true })
-    : startFromSnapshot(running, snapshot));
-  const { time = snapshot === undefined ? START_MS : start.header.timestampMs } = options;
-  const setup = { ...start, time, parameters, tables, isOpen: clients === "open", checksTables: guard };
+  const start =
+    before ??
+    (await (snapshot === undefined
+      ? startFromGenesis(running, { ...options, keys, tables, isOrdered: parameters.orderedKeys === true })
+      : startFromSnapshot(running, snapshot)));
+  const { time = (snapshot ?? block) === undefined ? START_MS : start.header.timestampMs } = options;
+  const isOpen = clients === "open" || (ofCluster !== undefined && ofCluster.admitsByParty !== true);
+  const setup = { ...start, time, parameters, tables, isOpen, checksTables: guard };
   return new Bench(running, setup) as Bench & TestBench<Op, Result, Question, Answer, Types>;
 }
