@@ -18,7 +18,7 @@ export function routes(): Readonly<Record<string, readonly string[]>> {
   const byServer = {
     admin: PAGES,
     "every gateway": [...gatewayPages(UNUSED).keys()],
-    gateway: listed(createApp({ signer: UNUSED, ownMirror: UNUSED } as never)),
+    gateway: listed(createApp({ signer: UNUSED, ownMirror: { inspect: UNUSED } } as never)),
     ledger: listed(createApi(UNUSED, UNUSED)),
     etcd: [
       ...methodsOf(UNUSED).flatMap((method) => [method.grpcPath, ...method.routes]),

@@ -4,7 +4,7 @@ import type { AppClient, Epochs } from "@narses/client";
 import { NarsesError, toHex, type Application, type Logger } from "@narses/core";
 import type { GatewayMirror } from "@narses/gateway";
 import { within } from "@narses/host";
-import { startMirror } from "@narses/mirror";
+import { Inspector, startMirror } from "@narses/mirror";
 
 const RETRY_MS = 5_000;
 const DENIALS: readonly string[] = ["ACCESS_DENIED", "READ_DENIED"];
@@ -40,7 +40,13 @@ function loggerOf(note: Parts["note"]): Logger {
 export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
   const closing = new AbortController();
   const { signal } = closing;
-  const options = { logger: loggerOf(note), signal, ...(dir !== undefined && { dir }) };
+  const inspector = new Inspector();
+  const options = {
+    logger: loggerOf(note),
+    signal,
+    onExecuted: inspector.onExecuted,
+    ...(dir !== undefined && { dir }),
+  };
   let mirror: Awaited<ReturnType<typeof startMirror>> | undefined;
   let problem: string | undefined;
   let ownKey: string | undefined;
@@ -84,6 +90,11 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
     error instanceof NarsesError && READERS_CODES.includes(error.code) && !isOwnDenial(error)
       ? Promise.reject(error)
       : missing();
+  // A cluster without ordered keys cannot list its rows.
+  const unlessOfList = (error: unknown): Promise<never> =>
+    error instanceof NarsesError && error.code === "CONFIG_INVALID"
+      ? Promise.reject(new NarsesError("UNAVAILABLE", error.message))
+      : unlessOfReader(error);
   const kept = keep();
   return {
     tried,
@@ -91,6 +102,7 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
     ask: (...args) => mirror?.readers.ask(...args) ?? missing(),
     stream: (...args) => mirror?.readers.stream(...args).catch(unlessOfReader) ?? missing(),
     admit: (...args) => mirror?.readers.admit(...args).catch(unlessOfReader) ?? missing(),
+    inspect: (request) => (mirror === undefined ? missing() : inspector.answer(mirror, request).catch(unlessOfList)),
     async close() {
       closing.abort();
       await mirror?.close();

@@ -98,3 +98,11 @@ test("a page whose key may not read asks, but gets no events", async () => {
   await expect(client.events({ from: 1 }).next()).rejects.toMatchObject({ code: "READ_DENIED" });
   expect((await client.query(DAVE)).result).toBe("users");
 });
+
+test("the page /inspect shows the rows and the parties without a key, as the prompt shows the events", async () => {
+  const get = async (list: string) => (await (await fetch(`${url}/inspect/${list}`)).json()) as { items: unknown[] };
+  await setDave("elm");
+  expect((await get(`rows?filter=${DAVE}`)).items).toEqual([{ key: DAVE, value: "elm" }]);
+  const [last] = (await get("operations?filter=acme")).items;
+  expect(last).toMatchObject({ signer: ALICE, operation: { party: "elm" }, result: { value: "done" } });
+});

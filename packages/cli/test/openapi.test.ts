@@ -117,7 +117,7 @@ test("no operation answers with a stream, and the streams are described beside t
     Object.fromEntries(routes.map((route) => [route.operationId, Object.keys(route.responses["200"]?.content ?? {})]));
   const ids = ["submit", "submitMany", "query", "forward", "events", "eventTicket", "receipt", "cluster", "status"];
   expect(typesOf(Object.values(paths).flatMap((item) => routesIn(item)))).toEqual(
-    Object.fromEntries(ids.map((id) => [id, ["application/json"]])),
+    Object.fromEntries([...ids, "inspect"].map((id) => [id, ["application/json"]])),
   );
   expect(typesOf(Object.values(paths).flatMap((item) => routesIn(item["x-stream"])))).toEqual({
     queryLive: ["text/event-stream"],

@@ -3,7 +3,7 @@
  */
 import { fork, type ChildProcess } from "node:child_process";
 import { rmSync } from "node:fs";
-import type { LiveStream } from "@narses/client";
+import type { InspectedPage, InspectRequest, LiveStream } from "@narses/client";
 import type { EngineName } from "@narses/core";
 import { CommandError, EXIT, type Failure } from "../failure.ts";
 import { openConnection, type Connection } from "../connection.ts";
@@ -129,6 +129,9 @@ export class Generation {
   }
   async admit(...args: Parameters<Admit>): Promise<void> {
     await this.#ask({ type: "admit", args });
+  }
+  inspect(request: InspectRequest): Promise<InspectedPage> {
+    return this.#ask({ type: "inspect", request }) as Promise<InspectedPage>;
   }
   async killOrStart(what: "kill" | "start", replica: number): Promise<void> {
     await this.#ask({ type: what, replica });

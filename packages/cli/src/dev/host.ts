@@ -188,6 +188,7 @@ async function reportEvents(events: Subscription): Promise<void> {
 async function answer(call: Call, cluster: Cluster, clients: NamedClients, live: LiveHost): Promise<unknown> {
   switch (call.type) {
     case "admit":
+    case "inspect":
     case "live":
     case "live-change":
     case "live-sent":

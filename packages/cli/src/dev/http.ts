@@ -26,6 +26,7 @@ const HELP = `POST /submit   an operation, as JSON     curl -H 'content-type: ap
 POST /query    a question, as JSON       curl -H 'content-type: application/json' -d '{"type": "total"}' URL/query
 GET  /events   server-sent events        curl -N 'URL/events?from=1'
 GET  /status   state of the replicas     curl URL/status
+GET  /inspect  rows, operations, timers  open URL/inspect in a browser
 GET  /openapi.json lists all routes
 `;
 
@@ -71,6 +72,7 @@ const mirrorOf = (session: Promise<DevSession>): GatewayMirror => ({
       const { code, message } = failureOf(error);
       throw code === "ACCESS_DENIED" || code === "READ_DENIED" ? new NarsesError(code, message) : error;
     }),
+  inspect: async (request) => (await session).inspect(request),
   stream: async (...args) => (await (await session).live())(...args),
 });
 
@@ -92,6 +94,7 @@ export async function serve(
     host: "127.0.0.1",
     signer: signerOf(session),
     ownMirror: mirrorOf(session),
+    inspectsOpenly: true,
     connection: async () => (await session).connection(),
     status: async () => statusOf(await session),
     routes: () => ({

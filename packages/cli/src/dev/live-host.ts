@@ -38,7 +38,8 @@ export class LiveHost {
     this.#open = open;
   }
 
-  async answer(call: LiveCall): Promise<void> {
+  async answer(call: LiveCall): Promise<unknown> {
+    if (call.type === "inspect") return (await this.#opened()).inspect(call.request);
     if (call.type === "admit") return (await this.#opened()).admit(...call.args);
     if (call.type === "live-change") return offer(this.#streams.get(call.stream), call.change);
     if (call.type !== "live") {
@@ -53,7 +54,7 @@ export class LiveHost {
       });
     this.#streams.set(call.stream, stream);
     const mirror = await this.#opened();
-    await mirror
+    return mirror
       .stream(call.request, send, stream.stopping.signal, () => nextChangeOf(stream))
       .finally(() => {
         this.#streams.delete(call.stream);

@@ -1,5 +1,5 @@
 /** The messages between `narses dev` and the child process that runs its replicas. */
-import type { LiveChange, LiveRequest, LiveUpdate, SubscribedEvent } from "@narses/client";
+import type { InspectRequest, LiveChange, LiveRequest, LiveUpdate, SubscribedEvent } from "@narses/client";
 import type { GatewayMirror } from "@narses/gateway";
 import type { Failure } from "../failure.ts";
 
@@ -21,6 +21,7 @@ export type Admit = NonNullable<GatewayMirror["admit"]>;
  */
 export type LiveCall =
   | { readonly type: "admit"; readonly args: Parameters<Admit> }
+  | { readonly type: "inspect"; readonly request: InspectRequest }
   | { readonly type: "live"; readonly stream: number; readonly request: LiveRequest }
   | { readonly type: "live-change"; readonly stream: number; readonly change: LiveChange }
   | { readonly type: "live-sent" | "live-end"; readonly stream: number };

@@ -83,6 +83,7 @@ export async function runDev(
       "listening",
       [
         `${output.style("bold", url)}   POST /submit, POST /query, GET /events, GET /status`,
+        `${url}/inspect shows rows, operations and timers`,
         `log in ${join(data, "replicas.log")}`,
         ...(terminal ? ["type an operation as JSON to submit it, or .help for more"] : []),
       ].join("\n"),

@@ -154,6 +154,9 @@ export class DevSession {
   admit(...args: Parameters<Admit>): Promise<void> {
     return this.#use((replicas) => replicas.admit(...args));
   }
+  inspect(...args: Parameters<Generation["inspect"]>): ReturnType<Generation["inspect"]> {
+    return this.#use((replicas) => replicas.inspect(...args));
+  }
   description(): Promise<Description> {
     return this.#use((replicas) => Promise.resolve(replicas.description));
   }

@@ -10,6 +10,7 @@ import { EventStreams, isEventSource, retryLater } from "./event-streams.ts";
 import { Forwards } from "./forward.ts";
 import { allowedOriginOf, checkSender, createGuard, type Guard } from "./guard.ts";
 import { answerTo, HttpError } from "./http-error.ts";
+import { addInspectRoutes } from "./inspect-routes.ts";
 import { jsonResponse, readBody } from "./json.ts";
 import { openApiDocument } from "./openapi.ts";
 import type { GatewayOptions, MirrorGatewayOptions } from "./options.ts";
@@ -78,14 +79,16 @@ function limitingBody(bytesMax: number, arriving: ArrivingBodies, guard: Guard):
   };
 }
 
+const ADVICE_BY_PATH: ReadonlyMap<string, string> = new Map([
+  [SOCKET_PATH, "it is a WebSocket, so a proxy must pass the header Upgrade on"],
+  ["/inspect", "only `narses serve --mirror` has that page"],
+]);
+
 function notFound(app: Pick<Hono, "routes">, method: string, path: string): HttpError {
   const other = app.routes.find((route) => route.path === path)?.method;
   if (other !== undefined)
     return new HttpError(405, "METHOD_WRONG", `${path} accepts only ${other}`).withHeader("allow", other);
-  const advice =
-    path === SOCKET_PATH
-      ? "it is a WebSocket, so a proxy must pass the header Upgrade on"
-      : "/openapi.json lists the routes";
+  const advice = ADVICE_BY_PATH.get(path) ?? "/openapi.json lists the routes";
   return new HttpError(404, "NOT_FOUND", `there is no ${method} ${path.slice(0, 200)}; ${advice}`);
 }
 
@@ -146,6 +149,7 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
     app.post("/query/live", (context) =>
       streamResponse(context, (outlet) => live.serve(context, () => readBody(context.req.raw), outlet)),
     );
+  if (mirror?.inspect !== undefined) addInspectRoutes(app, { options, guard, gate, inspect: mirror.inspect });
   app.get("/openapi.json", async () =>
     jsonResponse(
       openApiDocument({

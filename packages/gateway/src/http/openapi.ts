@@ -1,5 +1,5 @@
 /** Builds the gateway's OpenAPI document, with the application's schemas and any further routes. */
-import { LIVE_STREAM_QUESTIONS_MAX } from "@narses/client";
+import { INSPECTED_LISTS, LIVE_STREAM_QUESTIONS_MAX } from "@narses/client";
 import { GATEWAY_PAGE_EVENTS_MAX } from "./event-streams.ts";
 import { jsonSchemaOf, type Schemas } from "./json-schema.ts";
 import type { GatewayRoutes } from "./options.ts";
@@ -202,6 +202,20 @@ const COMMON = {
   "/status": { get: route("status", "the cluster's id and last block", json("a quorum answers", STATUS)) },
 };
 
+const LISTED = object({ seq: count, since: count, items: { type: "array", items: {} }, next: text }, "seq", "items");
+const INSPECT = {
+  "/inspect/{list}": {
+    get: route("inspect", "one page of a list that the page /inspect shows", json("pass its next as after", LISTED), {
+      parameters: [
+        parameter("path", "list", { ...text, enum: INSPECTED_LISTS }, "the list"),
+        parameter("query", "filter", text, "the prefix of rows; for operations a party, or 8 or more digits of a key"),
+        parameter("query", "refused", { type: "boolean" }, "true leaves out the operations that succeeded"),
+        parameter("query", "after", text, "the next of the previous page"),
+      ],
+    }),
+  },
+};
+
 export interface DocumentParts {
   /** Whether the gateway has `/submit` and `/query`. */
   readonly signs: boolean;
@@ -223,7 +237,13 @@ export function openApiDocument({ signs, hasMirror = false, app, further }: Docu
     info: further?.info ?? { title: "Narses gateway", version: "1" },
     servers: [{ url: "." }],
     security: [{}, { token: [] }], // Only --tokens, or a cluster that is not open, asks for one.
-    paths: { ...further?.paths, ...(signs && SIGNING), ...(signs && hasMirror && LIVE), ...COMMON },
+    paths: {
+      ...further?.paths,
+      ...(signs && SIGNING),
+      ...(signs && hasMirror && LIVE),
+      ...COMMON,
+      ...(hasMirror && INSPECT),
+    },
     components: {
       schemas: { ...fixed, ...own },
       securitySchemes: { token: { type: "http", scheme: "bearer" } },

@@ -1,6 +1,6 @@
 /** What a program passes to `startGateway`. */
 import type { Application, SigningKey } from "@narses/core";
-import type { Asker, Client, Epochs, KeyCheck, LiveStream } from "@narses/client";
+import type { Asker, Client, Epochs, Inspect, KeyCheck, LiveStream } from "@narses/client";
 import type { NetworkClientTransport } from "@narses/network";
 import type { Rate } from "./rate-limit.ts";
 import type { TokenRole, Tokens } from "../listen/tokens.ts";
@@ -123,6 +123,8 @@ export interface GatewayMirror {
     signal: AbortSignal,
   ) => Promise<{ readonly seq: number; readonly bytes: Uint8Array }>;
   readonly stream: LiveStream;
+  /** Without this method, the gateway has no page `/inspect`. */
+  readonly inspect?: Inspect;
   /** Returns false while the mirror is being opened again. */
   readonly isOpen?: () => boolean;
   /**
@@ -132,9 +134,11 @@ export interface GatewayMirror {
   readonly admit?: (publicKey: Uint8Array, check: KeyCheck) => Promise<void>;
 }
 
-/** The options with which the commands of Narses start a gateway. No release promises these two. */
+/** The options with which the commands of Narses start a gateway. No release promises them. */
 export interface MirrorGatewayOptions extends GatewayOptions {
   readonly ownMirror?: GatewayMirror | undefined;
   /** A gateway without `tokens` does not take the holders of these for strangers. Their roles do not count. */
   readonly ownTokens?: Tokens | undefined;
+  /** Shows `/inspect` to every caller. That suits `narses dev`, whose keys anybody can compute. */
+  readonly inspectsOpenly?: boolean;
 }
