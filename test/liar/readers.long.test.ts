@@ -4,7 +4,6 @@ import { runCommandLine } from "@narses/cli";
 import {
   connectGateway,
   createCluster,
-  defineStateMachine,
   encodeReceipt,
   generateSeed,
   signingKeyFromSeed,
@@ -21,7 +20,8 @@ import { LEDGER_READERS } from "./ledger-readers.ts";
 import { LyingGateway } from "./lying-gateway.ts";
 import { get, READERS, type Scene } from "./readers.ts";
 
-const app = defineStateMachine<string, string, string, unknown>({
+/** The commands load the same module as the replicas. */
+const APP = `export const app = {
   version: 2,
   oldestVersion: 1,
   upgrade: () => undefined,
@@ -31,13 +31,15 @@ const app = defineStateMachine<string, string, string, unknown>({
     return value;
   },
   query: (key, { store }) => store.get(key) ?? null,
-}) as Application;
+};`;
 
 const site = new GrownCluster();
 let scene: Scene;
 beforeAll(async () => {
   const parameters = { ...PARAMETERS, orderedKeys: true };
   await createCluster(site.path("old"), { replicas: 1, port: await site.port(), appVersion: 1, parameters });
+  writeFileSync(site.path("liar.mjs"), APP);
+  const { app } = (await import(site.path("liar.mjs"))) as { app: Application };
   await site.grow(app, async (client, amount) => {
     for (let i = 0; i < 5; i++) await client.submit(amount);
   });
@@ -64,7 +66,8 @@ const WITHOUT_A_CASE = {
   ],
   "the case `connect` runs it": ["client.open"],
   "it passes on the live answers of a mirror, which has its own case": ["POST /query/live"],
-  "it serves a fixed page": ["GET /openapi.json"],
+  "it passes on the lists of a mirror, which has its own case": ["GET /inspect/:list"],
+  "it serves a fixed page": ["GET /openapi.json", "GET /inspect"],
   "it starts its own replicas, or only measures": [
     "narses drill restore",
     "narses bench throughput",

@@ -186,6 +186,20 @@ const COMMANDS: Record<string, Reader> = {
   "narses query": truthful("reply", ({ site }) => command(site, 'query "value"')),
   "narses read": truthful("prove", ({ site }) => command(site, "read value")),
   "narses events": truthful("events", ({ site }) => site.run("events --from 1 --dir @old")),
+  "narses block": truthful("head follow", async ({ site }) => {
+    // A stream that begins at block 4 takes its blocks from replica 0.
+    const block = await command(site, "block 4");
+    expect(block["hash"]).toBe(await trueHash(site, 4));
+    return block;
+  }),
+  "narses read, with --prefix": truthful("head snapshot follow", ({ site }) =>
+    command(site, "read v --prefix --app @liar.mjs"),
+  ),
+  "narses timers": [
+    "head follow",
+    async ({ site }) =>
+      expect((await site.run("timers --failed --from 4 --dir @old")).text).toMatch(/^0 timers failed in blocks 4 to/m),
+  ],
   "narses status": [
     "status",
     async ({ site }) => expect((await site.run("status --dir @old")).text).toMatch(/^ *1 .*\bup\b[^]*^ *3 .*\bup\b/m),

@@ -11,6 +11,7 @@ import { registerDrill } from "./commands/drill.ts";
 import { registerEvents } from "./commands/events.ts";
 import { registerInit } from "./commands/init.ts";
 import { registerKey } from "./commands/key.ts";
+import { registerLook } from "./commands/look.ts";
 import { registerMember } from "./commands/member.ts";
 import { registerNew } from "./commands/new.ts";
 import { registerOperations } from "./commands/operations.ts";
@@ -69,6 +70,7 @@ export function runCommandLine(
     registerStop,
     registerOperations,
     registerEvents,
+    registerLook,
     registerServe,
     registerStatus,
     registerWhy,

@@ -117,6 +117,7 @@ function requestsOf(name: Name, seq: number, { clusterId, current }: Awaited<Ret
     "/events": [{ path: `/events?from=${seq}&limit=9` }, { path: `/events?from=${seq}` }],
     "/events/ticket": [{ body: {} }],
     "/receipts/{id}": [{ path: `/receipts/${seq}:0` }, { path: `/receipts/${seq}?operation=0` }],
+    "/inspect/{list}": [{ path: "/inspect/rows" }, { path: "/inspect/operations" }],
   };
   return requests;
 }
@@ -141,7 +142,7 @@ test("no route shows a user's operation, result, event or row to another user", 
   const { seq } = await ann.submit(MARK, { idempotencyKey: "shared" });
   const { paths } = (await (await fetch(`${gateway.url}/openapi.json`)).json()) as { paths: Record<string, object> };
   const requests = requestsOf("bob", seq, ann.epochs);
-  const READING = ["/events", "/receipts/{id}"];
+  const READING = ["/events", "/receipts/{id}", "/inspect/{list}"];
   for (const { path = "" } of READING.flatMap((route) => requests[route] ?? []))
     expect((await answerTo(path, tokenOf("gateway"))).text, `${path} shows a reader the mark`).toContain(MARK);
 
@@ -193,7 +194,8 @@ test("a live question knows its caller's party as an ordered one does, and follo
 test("a user's key submits and asks with commands, and the others say which key they need", async () => {
   await site.ok('submit "own" --dir @log --key @bob.key');
   await site.expectOutput("query null --dir @log --key @bob.key", 0, /own/);
-  for (const command of ["read row", "status", "why", "events", "snapshot save @saved", "archive @archive"])
+  const looking = ["block 1", "read r --prefix --app @rules", "timers --app @rules", "timers --failed"];
+  for (const command of ["read row", "status", "why", "events", "snapshot save @saved", "archive @archive", ...looking])
     await site.expectOutput(
       `${command} --dir @log --key @bob.key`,
       3,

@@ -1,12 +1,13 @@
 /** The `submit`, `query` and `read` commands, which work with any application. */
 import { Option, type Command } from "commander";
+import { visible } from "@narses/admin";
 import type { AppClient, Submitted } from "@narses/client";
 import { withConnection, type Connection } from "../connection.ts";
 import { usage } from "../failure.ts";
 import { inShell, parseJson } from "../json-argument.ts";
 import { addClusterOptions, examples, type ClientFlags } from "../options.ts";
 import { toJson } from "../output.ts";
-import { addAppOption, appOf, type AppFlags, type Product } from "../product.ts";
+import { addAppOption, appExample, appOf, type AppFlags, type Product } from "../product.ts";
 import { newRetryKey, retryKeyOption, withRetryKey } from "../retry-key.ts";
 import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
@@ -15,7 +16,8 @@ interface SubmitFlags extends ClientFlags, AppFlags {
   readonly idempotencyKey?: string;
 }
 
-interface ReadFlags extends ClientFlags {
+interface ReadFlags extends ClientFlags, AppFlags {
+  readonly prefix?: boolean;
   readonly prove?: string;
   readonly withOtherKeys?: boolean;
 }
@@ -119,6 +121,13 @@ async function query(context: CommandContext, args: Args, flags: QueryFlags, pro
   return undefined;
 }
 
+async function readRows(context: CommandContext, args: Args, flags: ReadFlags, product: Product): Promise<undefined> {
+  if (flags.prove !== undefined) throw usage("--prove saves the proof of one key, so leave out --prefix", "prove");
+  const { printRows } = await import("../look/state.ts");
+  await printRows(context, argument(args, 0), flags, product);
+  return undefined;
+}
+
 async function read(
   { signal, output }: CommandContext,
   args: Args,
@@ -148,7 +157,7 @@ async function read(
     const age =
       `as of block ${seq} (${new Date(timestampMs).toISOString()}), ` +
       `proven by a checkpoint of replicas ${signers.join(", ")}`;
-    const text = `${present ? toJson(value) : "there is no such key"}   ${output.style("dim", age)}${kept}`;
+    const text = `${present ? visible(toJson(value)) : "there is no such key"}   ${output.style("dim", age)}${kept}`;
     output.result(
       {
         key,
@@ -203,11 +212,16 @@ export function registerOperations(program: Command, runner: Runner, product: Pr
   addAppOption(queryCommand, product, false);
   const readCommand = program
     .command("read <KEY>")
-    .description("read the current value of one key of the replicated state, with a proof")
+    .description("read the current value of one key of the replicated state, with a proof; or list rows")
+    .option("--prefix", "list the rows whose keys begin with KEY, one per line; needs --app")
     .option("--prove <FILE>", "save the proof; it verifies offline with `verify state`")
     .option("--with-other-keys", "save the proof even if it shows other keys and their values");
   runner.run(
-    examples(addClusterOptions(readCommand, { signs: true }), [`${name} read total --prove total.proof`]),
-    (context, args, flags: ReadFlags) => read(context, args, flags, product),
+    examples(addClusterOptions(readCommand, { signs: true }), [
+      `${name} read total --prove total.proof`,
+      `${name} read claim/ --prefix${appExample(product)}`,
+    ]),
+    (context, args, flags: ReadFlags) => (flags.prefix === true ? readRows : read)(context, args, flags, product),
   );
+  addAppOption(readCommand, product, false);
 }
