@@ -73,6 +73,7 @@ export const SECTIONS: readonly Section[] = [
       "secrets",
       "own-program",
       "testing",
+      "inspecting",
     ],
   },
   {
