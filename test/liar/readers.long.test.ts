@@ -1,5 +1,5 @@
 /** Runs every reader, command and route of Narses against a founder that lies as a replica and as a gateway. */
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { runCommandLine } from "@narses/cli";
 import {
   connectGateway,
@@ -114,6 +114,15 @@ test("an offline check refuses a receipt that the founder alone has signed, and 
   const refusal = { code: "RECEIPT_INVALID", data: { check: "retired-keys", epoch: 0, keysToForge: 1 } };
   await expect(site.client.verify(forged)).rejects.toMatchObject(refusal);
   expect((await site.run("verify chain --receipt @forged --dir @old")).text).toMatch(/different histories/);
+});
+
+test("an archive's block from the founder's epoch counts only if its chain reaches the next epoch", async () => {
+  await site.ok("archive @history --dir @old");
+  await site.expectOutput("block 2 --archive @history --dir @old", 0, new RegExp(TRUE));
+  const { listen } = JSON.parse(readFileSync(site.path("twin/replica-0/replica.json"), "utf8")) as { listen: string[] };
+  writeFileSync(site.path("twin.json"), JSON.stringify({ ...site.client.epochs.first.cluster, moved: { 0: listen } }));
+  await site.ok("archive @forged-history --cluster @twin.json");
+  await site.expectOutput("block 2 --archive @forged-history --dir @old", 6, /^error: .*epoch 0/);
 });
 
 describe("a client of the founder's gateway", () => {

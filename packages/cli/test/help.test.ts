@@ -18,7 +18,7 @@ test("a program's own command joins those of the application, unless it names a 
     program.command("vote");
     program.command("recount").helpGroup("Commands for auditors:");
   });
-  expect(groups).toContainEqual(["submit", "query", "read", "events", "vote"]);
+  expect(groups).toContainEqual(["submit", "query", "read", "events", "block", "timers", "vote"]);
   expect(groups).toContainEqual(["snapshot", "archive", "recover", "drill"]);
   expect(groups.at(-1)).toEqual(["recount"]);
 });

@@ -1,10 +1,12 @@
 /** `block`, `read --prefix` and `timers` on a real cluster, and the test bench on the blocks that they save. */
 import { existsSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { loadRules } from "@narses/rules";
 import { createTestBench } from "@narses/simulator";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { ClaimsSite, hexOf, NASTY, RIGHT } from "../../../test/support/claims.ts";
 import { until } from "../../../test/support/wait.ts";
+import { LogSite } from "./gateway-site.ts";
 import { flipByte } from "./site.ts";
 
 const SMALL = "--set checkpointInterval=8 --set logWindow=16 --set pipelineDepth=2";
@@ -158,6 +160,12 @@ describe.each(["", " --set checkpointRoots=true"])("a cluster among parties%s", 
     expect([bench.version, result]).toMatchObject([2, { paid: 8_900 }]);
     expect(operations).toMatchObject([{ result: { value: result } }]);
     expect(await printed(site, "block 1 latest --app @rules")).toHaveLength(seq);
+
+    await site.ok(`block ${seqs.settled} --app @rules --save @wrong --dir @log`);
+    const fixed = await createTestBench(await loadRules(site.path("rules")), { block: site.path("wrong") });
+    fixed.upgrade();
+    const outcomes = { result: { value: { ...(settled as object), paid: 8_900 } }, recorded: { value: settled } };
+    expect(fixed.repeatBlock()).toMatchObject([outcomes]);
   });
 });
 
@@ -208,4 +216,21 @@ test("a restored cluster lists its rows once it has a checkpoint", async () => {
   await site.ok("snapshot save @later --dir @again");
   expect(await site.ok("read claim/ --prefix --app @rules --dir @again")).toMatchObject({ key: "claim/kept" });
   await site.expectOutput("block 1 --app @rules --dir @again", 5, /pass --snapshot/);
+});
+
+test("without parties, a gateway's page also asks mayRead about the key of a token", async () => {
+  const site = new LogSite();
+  onTestFinished(() => site.close());
+  await site.ok("key new @user.key");
+  const user = signingKeyFromSeed(loadKeyFile(site.path("user.key")).seed).publicKey.toHex();
+  const mayRead = `(key) => Buffer.from(key).toString("hex") !== "${user}"`;
+  writeFileSync(site.path("private.mjs"), `export const app = { apply: () => null, mayRead: ${mayRead} };`);
+  site.app = ((await import(site.path("private.mjs"))) as Pick<LogSite, "app">).app;
+  await site.createCluster({ reads: "application" });
+  const [ofUser, ofGateway] = ["user", "gateway"].map((name) => name.padEnd(24, "-"));
+  writeFileSync(site.path("tokens"), `reader ${ofUser} user.key\nreader ${ofGateway}`, { mode: 0o600 });
+  const { url } = await site.serve("--app @private.mjs --mirror --tokens @tokens");
+  const statusWith = async (token = "") =>
+    (await fetch(`${url}/inspect/rows`, { headers: { authorization: `Bearer ${token}` } })).status;
+  expect([await statusWith(), await statusWith(ofUser), await statusWith(ofGateway)]).toEqual([401, 403, 200]);
 });

@@ -1,4 +1,4 @@
-/** Serves the page `/inspect`, and its lists. Only a caller who may read all events gets a list. */
+/** Serves the page `/inspect`, and its lists. Only a reader gets a list. */
 import { INSPECTED_LISTS, type Inspect } from "@narses/client";
 import type { Hono } from "hono";
 import { ORDERED_COST, type Guard } from "./guard.ts";
@@ -23,7 +23,7 @@ export function addInspectRoutes(app: Hono, { options, guard, gate, inspect }: I
     return new Response(INSPECT_PAGE, { headers: INSPECT_HEADERS });
   });
   app.get("/inspect/:list", async (context) => {
-    const mayShow = options.inspectsOpenly === true ? undefined : await gate.allowReader(context, ORDERED_COST);
+    const mayShow = options.inspectsOpenly === true ? undefined : await gate.allowInspector(context, ORDERED_COST);
     const list = INSPECTED_LISTS.find((name) => name === context.req.param("list"));
     if (list === undefined) throw new HttpError(404, "NOT_FOUND", `the lists are ${INSPECTED_LISTS.join(", ")}`);
     const { filter = "", refused, after } = context.req.query();

@@ -117,6 +117,19 @@ export class KeyGate {
     };
   }
 
+  /** Allows a request for the whole state. Even without parties, the key for which a token stands must be a reader. */
+  async allowInspector(asked: Asked, cost: number): Promise<MayShow> {
+    const mayRead = await this.allowReader(asked, cost);
+    const mayShow: MayShow = async (seq) => {
+      await mayRead(seq);
+      if (this.#needsKey(asked) || this.#cluster?.reads === undefined) return;
+      const key = await this.#options.ownMirror?.callerOf(tokenOf(asked.req.raw));
+      if (key !== undefined) await this.#admit(key, { atLeastSeq: seq });
+    };
+    await mayShow(0);
+    return mayShow;
+  }
+
   /** Allows a request for a receipt. A key that may not read gets those of its own operations. */
   async allowReceipt(asked: Asked, cost: number): Promise<MayShowReceipt> {
     const keyOf = await this.#identify(asked, cost);
