@@ -32,7 +32,7 @@ beforeAll(async () => {
   });
   await until(() => site.replicas.every((replica) => replica.status().head.seq > seq));
   writeFileSync(site.path("tokens"), `reader ${TOKEN}`, { mode: 0o600 });
-  gateway = await site.serve("--app @rules --mirror --tokens @tokens");
+  gateway = await site.serve("--app @rules --mirror --inspect --tokens @tokens");
 });
 afterAll(() => site.close());
 

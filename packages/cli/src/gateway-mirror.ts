@@ -1,6 +1,6 @@
 /** Keeps the mirror of a gateway open. While it has none, the gateway orders its reads and refuses live questions. */
 import { setTimeout as delay } from "node:timers/promises";
-import type { AppClient, Epochs } from "@narses/client";
+import type { AppClient, Epochs, Inspect } from "@narses/client";
 import { NarsesError, toHex, type Application, type Logger } from "@narses/core";
 import type { GatewayMirror } from "@narses/gateway";
 import { within } from "@narses/host";
@@ -14,12 +14,16 @@ const READERS_CODES: readonly string[] = [...DENIALS, "OVERLOADED", "TIMEOUT", "
 interface Parts {
   readonly app: Application;
   readonly dir?: string;
+  /** Whether the mirror answers the page `/inspect`. */
+  readonly inspects: boolean;
   /** Opens a client, which the mirror closes. */
   readonly connect: (signal: AbortSignal) => Promise<AppClient>;
   readonly note: (text: string) => void;
 }
 
-export interface KeptMirror extends Required<Omit<GatewayMirror, "callerOf">> {
+export interface KeptMirror
+  extends Required<Omit<GatewayMirror, "callerOf" | "inspect">>,
+    Pick<GatewayMirror, "inspect"> {
   /** Resolves when the first attempt to open the mirror has succeeded or failed. */
   readonly tried: Promise<void>;
   close(): Promise<void>;
@@ -37,14 +41,14 @@ function loggerOf(note: Parts["note"]): Logger {
   return { debug: ignore, info: ignore, warn, error: warn };
 }
 
-export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
+export function keepMirror({ app, dir, inspects, connect, note }: Parts): KeptMirror {
   const closing = new AbortController();
   const { signal } = closing;
   const inspector = new Inspector();
   const options = {
     logger: loggerOf(note),
     signal,
-    onExecuted: inspector.onExecuted,
+    onExecuted: inspects ? inspector.onExecuted : undefined,
     ...(dir !== undefined && { dir }),
   };
   let mirror: Awaited<ReturnType<typeof startMirror>> | undefined;
@@ -95,6 +99,8 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
     error instanceof NarsesError && error.code === "CONFIG_INVALID"
       ? Promise.reject(new NarsesError("UNAVAILABLE", error.message))
       : unlessOfReader(error);
+  const inspect: Inspect = (request) =>
+    mirror === undefined ? missing() : inspector.answer(mirror, request).catch(unlessOfList);
   const kept = keep();
   return {
     tried,
@@ -102,7 +108,7 @@ export function keepMirror({ app, dir, connect, note }: Parts): KeptMirror {
     ask: (...args) => mirror?.readers.ask(...args) ?? missing(),
     stream: (...args) => mirror?.readers.stream(...args).catch(unlessOfReader) ?? missing(),
     admit: (...args) => mirror?.readers.admit(...args).catch(unlessOfReader) ?? missing(),
-    inspect: (request) => (mirror === undefined ? missing() : inspector.answer(mirror, request).catch(unlessOfList)),
+    ...(inspects && { inspect }),
     async close() {
       closing.abort();
       await mirror?.close();

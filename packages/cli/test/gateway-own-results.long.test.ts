@@ -66,7 +66,7 @@ beforeAll(async () => {
   site.app = await loadRules(site.path("rules"));
   await site.restart();
   const serve = (name: Name, flags: string) =>
-    site.serve(`--key @${name}.key --state @${name} --app @rules --mirror ${flags}`);
+    site.serve(`--key @${name}.key --state @${name} --app @rules --mirror --inspect ${flags}`);
   gateway = await serve("gateway", "--tokens @tokens");
   forgotten = await serve("forgotten", "--forward-only");
 });

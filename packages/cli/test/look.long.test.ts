@@ -229,8 +229,12 @@ test("without parties, a gateway's page also asks mayRead about the key of a tok
   await site.createCluster({ reads: "application" });
   const [ofUser, ofGateway] = ["user", "gateway"].map((name) => name.padEnd(24, "-"));
   writeFileSync(site.path("tokens"), `reader ${ofUser} user.key\nreader ${ofGateway}`, { mode: 0o600 });
-  const { url } = await site.serve("--app @private.mjs --mirror --tokens @tokens");
+  const { url } = await site.serve("--app @private.mjs --mirror --inspect --tokens @tokens");
   const statusWith = async (token = "") =>
     (await fetch(`${url}/inspect/rows`, { headers: { authorization: `Bearer ${token}` } })).status;
   expect([await statusWith(), await statusWith(ofUser), await statusWith(ofGateway)]).toEqual([401, 403, 200]);
+  // The tokens of an existing gateway were not given out for this.
+  const unasked = await site.serve("--app @private.mjs --mirror --tokens @tokens --state @unasked");
+  const headers = { authorization: `Bearer ${ofGateway}` };
+  expect((await fetch(`${unasked.url}/inspect/rows`, { headers })).status).toBe(404);
 });

@@ -22,7 +22,13 @@ const refs = (...names: readonly string[]) => names.map((name) => ({ $ref: COMPO
 const typed = (type: string, shape: z.ZodRawShape = {}) => z.object({ type: z.literal(type), ...shape });
 
 async function documentOf(operation: StandardSchema, further?: DocumentParts["further"]): Promise<Document> {
-  const document = openApiDocument({ signs: true, hasMirror: true, app: { operation, question: operation }, further });
+  const document = openApiDocument({
+    signs: true,
+    hasMirror: true,
+    inspects: true,
+    app: { operation, question: operation },
+    further,
+  });
   await SwaggerParser.validate(structuredClone(document) as Parameters<typeof SwaggerParser.validate>[1]);
   return document as unknown as Document;
 }

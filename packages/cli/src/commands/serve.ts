@@ -35,6 +35,7 @@ interface ServeFlags extends ClientFlags, AppFlags, ListenFlags {
   readonly state?: string;
   readonly forwardOnly?: boolean;
   readonly mirror?: boolean;
+  readonly inspect?: boolean;
 }
 
 /** Each connection of the gateway may wait for a forwarded bundle, or for a call to every replica. */
@@ -46,7 +47,8 @@ async function mirrorOf({ epochs }: Connection, flags: ServeFlags, opening: Open
   const { keepMirror } = await import("../gateway-mirror.ts");
   const connect = async (signal: AbortSignal): Promise<AppClient> =>
     (await openWithKey(flags, { ...opening, signal, cluster: epochs.file }, undefined)).client as AppClient;
-  return keepMirror({ app: opening.app as Application, dir, connect, note: (text) => opening.note?.(text) });
+  const inspects = flags.inspect === true;
+  return keepMirror({ app: opening.app as Application, dir, inspects, connect, note: (text) => opening.note?.(text) });
 }
 
 const isByParty = ({ parameters }: ClusterConfig): boolean => parameters.admitsByParty === true;
@@ -127,6 +129,8 @@ async function serve(context: CommandContext, flags: ServeFlags, product: Produc
   const app = await appOf(product, flags);
   if (flags.mirror === true && app === undefined)
     throw usage("a mirror runs the application's rules; add --app with their folder", "mirror");
+  if (flags.inspect === true && flags.mirror !== true)
+    throw usage("the page /inspect shows what a mirror holds; add --mirror and --app", "inspect");
   const opening = { signal, note, app, anonymous: forwardOnly, isLasting: true, limits: { calls: CALLS_MAX } };
   await withConnection(flags, opening, async (connection) => {
     const { epochs } = connection;
@@ -166,6 +170,7 @@ export function registerServe(program: Command, runner: Runner, product: Product
     .option("--allow-origin <ORIGIN>", "let the pages of this origin use the gateway; may be repeated", originList)
     .option("--rate <N>", "requests a second for each address; an ordered one counts five", integerOption(5, 1_000_000))
     .option("--mirror", "keep a copy of the state, and answer reads and live questions from it without writing blocks")
+    .option("--inspect", "with --mirror, show all rows, operations and timers at /inspect to whoever may read events")
     .option("--state <DIR>", "directory for the mirror and the gateway's other files (default: DIR/gateway)")
     .option("--forward-only", "sign nothing: leave out /submit and /query, and forward only what clients have signed");
   addAppOption(command, product, false);

@@ -246,7 +246,9 @@ export async function hostCluster(
   const reader = await Promise.race([broken, openReader()]);
   reportEvents(await reader.subscribe({ from: 1 })).catch((error: unknown) => fail(error as Error));
   const note = (text: string): void => void process.stderr.write(`${text}\n`);
-  const live = new LiveHost(() => keepMirror({ app: monitor.rulesForMirror(), connect: openReader, note }));
+  const live = new LiveHost(() =>
+    keepMirror({ app: monitor.rulesForMirror(), inspects: true, connect: openReader, note }),
+  );
   process.on("message", ({ id, call }: Request) => {
     Promise.race([answer(call, cluster, clients, live), broken])
       .finally(() => monitor.flush())

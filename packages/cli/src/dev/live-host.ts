@@ -39,7 +39,7 @@ export class LiveHost {
   }
 
   async answer(call: LiveCall): Promise<unknown> {
-    if (call.type === "inspect") return (await this.#opened()).inspect(call.request);
+    if (call.type === "inspect") return (await this.#opened()).inspect?.(call.request);
     if (call.type === "admit") return (await this.#opened()).admit(...call.args);
     if (call.type === "live-change") return offer(this.#streams.get(call.stream), call.change);
     if (call.type !== "live") {

@@ -81,7 +81,7 @@ function limitingBody(bytesMax: number, arriving: ArrivingBodies, guard: Guard):
 
 const ADVICE_BY_PATH: ReadonlyMap<string, string> = new Map([
   [SOCKET_PATH, "it is a WebSocket, so a proxy must pass the header Upgrade on"],
-  ["/inspect", "only `narses serve --mirror` has that page"],
+  ["/inspect", "only `narses serve --mirror --inspect` has that page"],
 ]);
 
 function notFound(app: Pick<Hono, "routes">, method: string, path: string): HttpError {
@@ -155,6 +155,7 @@ export function createApp(options: MirrorGatewayOptions): GatewayApp {
       openApiDocument({
         signs: signer !== undefined,
         hasMirror: mirror !== undefined,
+        inspects: mirror?.inspect !== undefined,
         app: await signer?.app?.(),
         further: atOnce(further?.openApi?.(), "openApi must be synchronous"),
       }),

@@ -220,11 +220,13 @@ export interface DocumentParts {
   /** Whether the gateway has `/submit` and `/query`. */
   readonly signs: boolean;
   readonly hasMirror?: boolean;
+  /** Whether the gateway has `/inspect`. */
+  readonly inspects?: boolean;
   readonly app: Schemas | undefined;
   readonly further: ReturnType<NonNullable<GatewayRoutes["openApi"]>> | undefined;
 }
 
-export function openApiDocument({ signs, hasMirror = false, app, further }: DocumentParts): Part {
+export function openApiDocument({ signs, hasMirror = false, inspects = false, app, further }: DocumentParts): Part {
   const fixed = { ...further?.components?.schemas, ...SCHEMAS };
   const names = new ComponentNames([...Object.keys(fixed), "Operation", "Question", "GatewayLiveUpdate"]);
   const own = signs && {
@@ -242,7 +244,7 @@ export function openApiDocument({ signs, hasMirror = false, app, further }: Docu
       ...(signs && SIGNING),
       ...(signs && hasMirror && LIVE),
       ...COMMON,
-      ...(hasMirror && INSPECT),
+      ...(inspects && INSPECT),
     },
     components: {
       schemas: { ...fixed, ...own },
