@@ -42,3 +42,38 @@ export const app = defineApplication({
     ${version === 1 ? "expire" : "reset"}: (_op, { store }) => store.put("total", 0),
   },
 });`;
+
+/**
+ * Returns one version of a list of 450 users. Version 2 gives each a country, in three steps. Its `upgrade` also sets
+ * a reminder for the next day, which fails unless somebody dismisses it.
+ */
+export const users = (version: number, firstStep = '{ type: "migrate" }'): string => `
+import { defineApplication, defineTable } from "narses";
+import * as z from "zod";
+
+const users = defineTable("user/");
+
+export const app = defineApplication({
+  version: ${version},
+  genesis(_data, store) {
+    for (let id = 0; id < 450; id++) users.put(store, String(id), {});
+  },
+  upgrade(_store, _version, { schedule, time }) {
+    schedule("migrate", time, ${firstStep});
+    schedule("remind", time + 86_400_000, { type: "remind" });
+  },
+  operation: z.object({ type: z.enum(["migrate", "remind", "dismiss", "count"]), after: z.string().optional() }),
+  handlers: {
+    migrate({ after }, { store, emit, schedule, time }) {
+      const rows = users.page(store, { limit: 200, after });
+      for (const { id } of rows) users.put(store, id, { country: "unknown" });
+      emit(rows.length);
+      if (rows.length === 200) schedule("migrate", time + 1, { type: "migrate", after: rows.at(-1).id });
+    },
+    remind(_op, { refusal }) {
+      throw refusal("FORGOTTEN", "nobody has dismissed the reminder");
+    },
+    dismiss: (_op, { cancel }) => cancel("remind"),
+    count: (_op, { store }) => users.all(store).filter(({ value }) => value.country !== undefined).length,
+  },
+});`;

@@ -52,6 +52,7 @@ export {
 } from "./cluster/health.ts";
 export { historyWarnings, lackText, missingBlocksOf } from "./cluster/history.ts";
 export { limitsIn, limitsText, limitWarnings } from "./cluster/limit-use.ts";
+export { migrationOf, migrationText } from "./cluster/migration.ts";
 export { bringsReplica, confirmedNotices, noticeLines, noticesOf } from "./cluster/notices.ts";
 export {
   collectReports,

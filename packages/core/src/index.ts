@@ -196,6 +196,7 @@ export {
   type Caller,
   type QueryContext,
   type QuestionContext,
+  type UpgradeContext,
   type StateMachine,
 } from "./application/application.ts";
 export { logApp } from "./application/log-app.ts";

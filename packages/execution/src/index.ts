@@ -34,6 +34,7 @@ export { findSession, type SessionAccess } from "./sessions/session-table.ts";
 export { allExecuted } from "./sessions/session.ts";
 export { endLease, leaseReader, leaseStore } from "./state/app-store.ts";
 export { APP_KEY_BYTES_MAX, appKey, CONFIG_KEY, type SessionName } from "./state/state-keys.ts";
+export { migrationIn, MIGRATOR } from "./timers/migration.ts";
 export { refusedTimers } from "./timers/refused-timers.ts";
 export { nextTimer } from "./timers/timers.ts";
 export type { FailedTimer } from "./executor/due.ts";

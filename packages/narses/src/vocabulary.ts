@@ -61,6 +61,7 @@ export {
   type Pbft,
   type QueryContext,
   type QuestionContext,
+  type UpgradeContext,
   type Quorums,
   type ReadRestriction,
   type Receipt,

@@ -1,5 +1,6 @@
 /** Executes a short chain of stored batches in memory, with the executor and the state store of a replica. */
 import {
+  AppRejection,
   defineApplication,
   seqNum,
   view,
@@ -9,6 +10,7 @@ import {
   type Digest,
   type OperationContext,
   type StateMachine,
+  type UpgradeContext,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { openHeads, silentLogger as logger } from "@narses/runtime";
@@ -45,8 +47,21 @@ const alarms: Application = {
   },
 };
 
+const migrating: Application = {
+  version: 2,
+  oldestVersion: 1,
+  upgrade: (_store, _version, context) => (context as UpgradeContext).schedule("migrate", 0, 2),
+  apply(left, context) {
+    const { schedule, time, client, publicKey, rid } = context as OperationContext;
+    if (left === 0) throw new AppRejection("LAST", "the last step fails");
+    schedule("migrate", time + 1, Number(left) - 1);
+    return [client, publicKey, rid];
+  },
+};
+
 const APPS = {
   jobs,
+  migrating,
   alarms,
   parties,
   etcd: etcdApp,

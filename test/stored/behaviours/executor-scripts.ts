@@ -85,3 +85,11 @@ export const TIMER_SCRIPT: Script = {
     send("bob", null);
   },
 };
+
+export const MIGRATION_SCRIPT: Script = {
+  rows: ["executor.letsUpgradeSchedule"],
+  run({ upgrade, wait }) {
+    upgrade(2);
+    wait(3);
+  },
+};

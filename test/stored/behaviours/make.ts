@@ -11,7 +11,7 @@ import { testCluster } from "../../../packages/execution/test/support/cluster.ts
 import type { AppName, StoredChain } from "./chain.ts";
 import { CONSUL_SCRIPTS } from "./consul-scripts.ts";
 import { ETCD_SCRIPTS } from "./etcd-scripts.ts";
-import { EXECUTOR_SCRIPTS, PARTY_SCRIPT, STEP_SCRIPT, TIMER_SCRIPT } from "./executor-scripts.ts";
+import { EXECUTOR_SCRIPTS, MIGRATION_SCRIPT, PARTY_SCRIPT, STEP_SCRIPT, TIMER_SCRIPT } from "./executor-scripts.ts";
 import { LEDGER_SCRIPTS, LEDGER_UPGRADE } from "./ledger-scripts.ts";
 import { startRecorder, type Script } from "./recorder.ts";
 import { ZOOKEEPER_SCRIPTS } from "./zookeeper-scripts.ts";
@@ -54,6 +54,7 @@ if (wanted.length === 0) {
   const versions = [2, 3].map((executionVersion) => ({ parameters: { executionVersion } }));
   await record("jobs", [STEP_SCRIPT], versions);
   await record("alarms", [TIMER_SCRIPT], versions);
+  await record("migrating", [MIGRATION_SCRIPT], versions);
   await record("parties", [PARTY_SCRIPT], versions);
 } else {
   await record(

@@ -73,6 +73,8 @@ export interface ReplicaState {
   readonly limits?: readonly NonNullable<Notice["limit"]>[] | undefined;
   /** What its state machine tells operators. */
   readonly notices?: readonly Notice[] | undefined;
+  /** Counts the timers that the last `upgrade` has started. `ran` includes `failed`. */
+  readonly migration?: { readonly ran: number; readonly failed: number; readonly pending: number } | undefined;
   /** The plans that wait in its mailbox. */
   readonly plans?:
     | readonly {
@@ -192,6 +194,7 @@ const SCHEMA = z.object({
     .optional()
     .catch(undefined),
   notices: z.array(notice).max(200).optional().catch(undefined),
+  migration: z.object({ ran: number, failed: number, pending: number }).optional().catch(undefined),
   plans: z
     .array(z.object({ id: hash, signed: z.array(hash).max(512), expiresAtMs: number.max(8.64e15).optional() }))
     .max(4_096)
@@ -233,6 +236,7 @@ export async function replicaState(client: Client, replica: number, signal?: Abo
     damage: status.damage,
     pendingOldestMs: status.pendingOldestMs ?? undefined,
     timeAheadMs: status.timeAheadMs,
+    migration: status.migration,
     stored: status.stored,
     limits: status.limits,
     notices: status.notices,

@@ -9,6 +9,8 @@ import {
   limitsIn,
   limitsText,
   limitWarnings,
+  migrationOf,
+  migrationText,
   missingBlocksOf,
   noticesOf,
   obstacleOf,
@@ -180,6 +182,8 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const scarce = historyWarnings(reports, cluster);
   const limits = limitsIn(reports, cluster);
   const used = limits.length === 0 ? "" : `\n${limitsText(limits)}`;
+  const migration = migrationOf(reports, cluster);
+  const migrated = migration === undefined ? "" : `\n${migrationText(migration)}`;
   const plans = waitingPlansIn(reports, cluster);
   const alone = replicasWithOtherPlans(reports, plans);
   const warned = [
@@ -208,7 +212,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const human = `cluster ${cluster.name}: n = ${n}, ${tolerance}${reads}${history}\n\n${table(
     columns,
     reports.map((report) => row(report, head, cluster, context.output)),
-  )}\n\n${text}${storedText(reports, cluster)}${used}${warned}${noticed.join("")}${differencesText(differences, upgrade, context.output)}`;
+  )}\n\n${text}${storedText(reports, cluster)}${used}${migrated}${warned}${noticed.join("")}${differencesText(differences, upgrade, context.output)}`;
   context.output.result(
     {
       cluster: cluster.name,
@@ -221,6 +225,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       ...(warning !== undefined && { warning }),
       ...(scarce.length > 0 && { historyWarnings: scarce }),
       ...(limits.length > 0 && { limits }),
+      ...(migration !== undefined && { migration }),
       ...(notices.length > 0 && { notices }),
       ...(plans.length > 0 && { plans }),
       ...(differences.length > 0 && { differences }),

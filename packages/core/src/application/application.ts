@@ -202,6 +202,20 @@ export interface OperationContext<Op = unknown> extends ApplyContext {
   readonly membership?: AppMembership | undefined;
 }
 
+/** The context that `upgrade` receives. A cluster whose `executionVersion` is below 3 passes none. */
+export interface UpgradeContext<Op = unknown> {
+  /** The agreed time of the block that switches to the new rules, in Unix milliseconds. */
+  readonly time: number;
+  /**
+   * Sets a timer, as in {@link OperationContext}. Its operation runs under the new rules, with a public key of 32 zero
+   * bytes. If their schema refuses the operation, the upgrade fails. `status` counts these timers, and those that they set.
+   *
+   * @example
+   * upgrade: (_store, _version, { schedule, time }) => schedule("migrate", time, { type: "migrate" })
+   */
+  readonly schedule: (id: string, at: number, operation: Op) => void;
+}
+
 /** The context that `query` receives. */
 export interface QueryContext {
   /** Read access to the application's state. */
@@ -303,9 +317,10 @@ export interface Application<
   readonly oldestVersion?: number;
   /**
    * Migrates the state from the previous version to `version`. It runs once, when the cluster switches to that version.
-   * If it throws, its writes are undone and the old rules stay in force.
+   * If it throws, its writes and timers are undone and the old rules stay in force. The cluster pauses while it runs, so
+   * leave many rows to a timer.
    */
-  upgrade?(store: OrderedStore, version: number): void;
+  upgrade?(store: OrderedStore, version: number, context?: UpgradeContext): void;
   /**
    * Decides whether a key may read, in a cluster with `reads: "application"`. An admitted key can read everything.
    * Each replica calls this on its own state, and again whenever that state has changed. Only `true` admits the key.

@@ -10,6 +10,7 @@ import {
   type OperationContext,
   type OrderedStore,
   type QuestionContext,
+  type UpgradeContext,
 } from "./application.ts";
 import { atOnce } from "./synchronous.ts";
 import type { StandardIssue, StandardResult, StandardSchema } from "./standard-schema.ts";
@@ -21,7 +22,7 @@ export interface Definition<Op, Result, Question, Answer, OpInput = Op> {
   /** See {@link Application.oldestVersion}. */
   readonly oldestVersion?: number;
   /** See {@link Application.upgrade}. */
-  upgrade?(store: OrderedStore, version: number): void;
+  upgrade?(store: OrderedStore, version: number, context: UpgradeContext<NoInfer<OpInput>>): void;
   /** See {@link Application.mayRead}. */
   mayRead?(...asked: Parameters<NonNullable<Application["mayRead"]>>): boolean;
   /** See {@link Application.partyOf}. */

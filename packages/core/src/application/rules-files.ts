@@ -128,7 +128,7 @@ export function combineRules(folder: RulesFolder, wrap: Wrap = (app) => app): Ap
   const notices: Application["notices"] = (context) => inForce(context).notices?.(context) ?? [];
   const combined: Application = {
     genesis: (data, store) => at(oldest()).genesis?.(data, store),
-    upgrade: (store, version) => at(version).upgrade?.(store, version),
+    upgrade: (store, version, context) => at(version).upgrade?.(store, version, context),
     apply: (op, context) => inForce(context).apply(op, context),
     query(asked, context) {
       const app = inForce(context);

@@ -37,6 +37,8 @@ interface Executing {
   readonly itemisesResults: boolean;
   /** If the cluster admits by party, the context of an operation and the `caller()` of a question name that party. */
   readonly namesCallersParty: boolean;
+  /** `upgrade` gets a context, with which it can schedule timers. The first block of new rules is due at once. */
+  readonly letsUpgradeSchedule: boolean;
 }
 
 /** These decide what a replica signs. They must be the same on all replicas, or one is left alone in a view. */
@@ -73,6 +75,7 @@ export function behavioursOf({ executionVersion = 1, eventsOnce = false, idempot
     chainsSteps: executionVersion >= 3,
     itemisesResults: executionVersion >= 3,
     namesCallersParty: executionVersion >= 3,
+    letsUpgradeSchedule: executionVersion >= 3,
     takesPriorityRequests: hasVersion2,
     checksBundlesOfBatches: hasVersion2,
     limitsPipeline: hasVersion2,

@@ -6,6 +6,7 @@
 import {
   atOnce,
   checkRulesFile,
+  conforming,
   describeError,
   fromHex,
   NarsesError,
@@ -17,20 +18,25 @@ import {
   withNewInstances,
   type Application,
   type Approval,
+  type Behaviours,
   type Hasher,
   type Logger,
+  type StandardSchema,
   type StateMachine,
   type StateReader,
   type StateStore,
+  type UpgradeContext,
 } from "@narses/core";
-import { decodeOwnPayload, encodePayload } from "@narses/wire";
+import { decodeOwnPayload, decodePayload, encodePayload } from "@narses/wire";
 import { DeterminismViolation } from "../guard/violation.ts";
-import { endLease, leaseStore } from "../state/app-store.ts";
+import { endLease, leaseStore, useLease } from "../state/app-store.ts";
 import { Overlay } from "../state/overlay.ts";
 import { APP_HASH_KEY, APP_VERSION_KEY } from "../state/state-keys.ts";
 import { isolated } from "./globals.ts";
 import { lockOutBy, lostReaders, partyFailure, type KnownReaders, type LockOut } from "./next-readers.ts";
+import { MIGRATOR, restartCounts } from "../timers/migration.ts";
 import { refusedTimers, type RefusedTimers } from "../timers/refused-timers.ts";
+import { checkTimerId, checkTimerTime, setTimer, type Timer } from "../timers/timers.ts";
 
 /**
  * Returns the version that the state records. A state that records none, such as a state of release 0.1, has version 1.
@@ -105,6 +111,9 @@ export interface Upgrading {
   readonly state: StateStore;
   readonly app: StateMachine;
   readonly ordered: boolean;
+  /** The behaviours of the epoch that brings the new rules. */
+  readonly does: Behaviours;
+  readonly time: number;
   readonly logger: Logger;
 }
 
@@ -137,7 +146,7 @@ export function upgradeApp(parts: Upgrading, wanted: number, appHash?: string): 
   }
 }
 
-export interface Rehearsing extends Pick<Upgrading, "app" | "ordered"> {
+export interface Rehearsing extends Omit<Upgrading, "state" | "logger"> {
   readonly state: StateReader;
   readonly hasher: Hasher;
   /** Present if the application will decide who reads. */
@@ -212,20 +221,48 @@ function rehearse(parts: Rehearsing, wanted: number, appHash: string | undefined
   };
 }
 
+const NO_CONTEXT =
+  "if `upgrade` uses its third argument, the cluster needs executionVersion 3, which `cluster plan --upgrade` brings. It threw ";
+
 function upgraded(
-  { app, ordered }: Pick<Upgrading, "app" | "ordered">,
+  { app, ordered, does, time }: Omit<Upgrading, "state" | "logger">,
   writes: Overlay,
   to: number,
 ): string | undefined {
   const rules = rulesAt(app, to); // A missing file stops this replica, and must not count as a failed upgrade.
   const store = leaseStore(writes, ordered);
+  const timers = new Map<string, Timer>();
+  const schedule: UpgradeContext["schedule"] = (id, at, operation) => {
+    const timer = { ...MIGRATOR, id: checkTimerId(id), at: checkTimerTime(at), payload: encodePayload(operation) };
+    useLease(store, () => timers.set(id, timer));
+  };
+  // An older replica passes no context, and the same rules must fail on both alike.
+  const context = does.letsUpgradeSchedule ? { time, schedule } : undefined;
   let failure: string | undefined;
   try {
-    atOnce(rules.upgrade?.(store, to), "upgrade of a state machine returned a promise: it must be synchronous");
+    atOnce(
+      rules.upgrade?.(store, to, context),
+      "upgrade of a state machine returned a promise: it must be synchronous",
+    );
+    for (const timer of timers.values()) checkOperation(timer, rules.operation);
   } catch (error) {
     if (error instanceof DeterminismViolation) throw error;
-    failure = describeError(error);
+    failure = (context === undefined && error instanceof TypeError ? NO_CONTEXT : "") + describeError(error);
   }
   endLease(store); // This throws if the store itself failed.
+  restartCounts(writes);
+  for (const timer of timers.values()) setTimer(writes, timer);
   return failure;
+}
+
+/** A cluster cannot return to its old rules, so a migration that could never begin must fail the upgrade. */
+function checkOperation({ id, payload }: Timer, schema: StandardSchema | undefined): void {
+  const operation = decodePayload(payload);
+  try {
+    if (operation.ok) conforming("operation", schema, operation.value);
+  } catch (error) {
+    throw new TypeError(`the schema refuses the operation of the timer ${JSON.stringify(id)}: ${String(error)}`, {
+      cause: error,
+    });
+  }
 }

@@ -20,6 +20,7 @@ import { Overlay } from "../state/overlay.ts";
 import type { SharedValues } from "../state/shared-values.ts";
 import { CONFIG_KEY } from "../state/state-keys.ts";
 import { randomNumbers, TIMERS_PLACE } from "./random.ts";
+import { countTimer } from "../timers/migration.ts";
 import { dueTimers, removeTimer, type Timer } from "../timers/timers.ts";
 import type { Meter } from "../work/meter.ts";
 import { MINOR_SHARE } from "../work/slot-work.ts";
@@ -77,8 +78,10 @@ export function runDue(
     onWork?.(meter?.used ?? 0);
     results.push(result);
     const decoded = decodeResult(result);
-    if (decoded.ok && decoded.value.status !== "ok")
-      failed.push({ id: timer.id, seq: slot.seq, code: decoded.value.code, message: decoded.value.message });
+    const failure = decoded.ok && decoded.value.status !== "ok" ? decoded.value : undefined;
+    if (failure !== undefined)
+      failed.push({ id: timer.id, seq: slot.seq, code: failure.code, message: failure.message });
+    countTimer(options.state, timer, { ran: 1, failed: failure === undefined ? 0 : 1 });
   }
   const fired = results.length;
   if (fired > 0 && options.does.itemisesResults) results.push(saltOf(options.state));

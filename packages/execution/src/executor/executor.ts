@@ -160,7 +160,11 @@ export function createExecutor(options: ExecutorOptions): Executor {
       if (pageSplitBytes > 0) state.splitPages?.(pageSplitBytes);
       const wanted = seq === (epoch?.start.seq ?? 0) + 1 ? epoch?.cluster.appVersion : undefined;
       if (wanted !== undefined) {
-        upgradeApp({ ...options, ordered: parameters.orderedKeys === true }, wanted, epoch?.cluster.appHash);
+        upgradeApp(
+          { ...options, ordered: parameters.orderedKeys === true, does, time },
+          wanted,
+          epoch?.cluster.appHash,
+        );
         tools = toolsInForce();
       }
       const replies = new SlotReplies(state);

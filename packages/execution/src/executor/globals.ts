@@ -140,9 +140,9 @@ export function withOwnGlobals(load: () => Application): Application {
   for (const name of ["apply", "query", "genesis", "upgrade", "mayRead", "partyOf", "notices"] as const) {
     const method: unknown = app[name];
     if (typeof method !== "function") continue;
-    own[name] = (first: unknown, second: unknown): unknown => {
+    own[name] = (first: unknown, second: unknown, third: unknown): unknown => {
       enter(changes);
-      return method.call(app, first, second);
+      return method.call(app, first, second, third);
     };
   }
   changesByApp.set(own, changes);

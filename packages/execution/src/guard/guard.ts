@@ -19,13 +19,14 @@ import {
   type QueryContext,
   type RulesFile,
   type StateMachine,
+  type UpgradeContext,
 } from "@narses/core";
 import { withGlobalsOf } from "../executor/globals.ts";
 import { meterIn, type Meter } from "../work/meter.ts";
 import { authorsLine } from "./caller.ts";
 import { differences, named, type Run } from "./compare.ts";
 import { freshInstances, reloaderFor, thoroughCalls } from "./fresh.ts";
-import { ShadowEffects, type Cancelled } from "./shadow-effects.ts";
+import { ShadowEffects, type Cancelled, type Effects } from "./shadow-effects.ts";
 import { decode, ShadowStore, type Sharing } from "./shadow-store.ts";
 import { A_PROMISE, FLOAT, observed, trapped, type Outside, type Watcher } from "./traps.ts";
 import { UNKNOWN } from "./unknown-traps.ts";
@@ -136,9 +137,7 @@ function guardOne(subject: Subject): Application {
       },
     }),
     ...(first.upgrade !== undefined && {
-      upgrade: (store: AppStore, to: number): void => {
-        check(subject, `upgrade to version ${to}`, (app, shadow) => app.upgrade?.(shadow, to), { base: store, store });
-      },
+      upgrade: (store: AppStore, to: number, context?: UpgradeContext): void => upgrade(subject, store, to, context),
     }),
     ...(first.mayRead !== undefined && {
       mayRead: (publicKey: Uint8Array, context: QueryContext): boolean => {
@@ -163,6 +162,20 @@ function guardOne(subject: Subject): Application {
       },
     }),
   };
+}
+
+function upgrade(subject: Subject, store: AppStore, to: number, context: UpgradeContext | undefined): void {
+  // An upgrade can only schedule.
+  const real: Effects = {
+    emit: () => undefined,
+    cancel: () => false,
+    schedule: (...timer) => context?.schedule(...timer),
+  };
+  const make: Make = (app, shadow, outside, effects) => {
+    const { schedule } = effects(new ShadowEffects(real, outside, new Map(), undefined));
+    return app.upgrade?.(shadow, to, context && { ...context, schedule });
+  };
+  check(subject, `upgrade to version ${to}`, make, { base: store, store, context: real });
 }
 
 function apply(subject: Subject, op: unknown, given: ApplyContext): unknown {
@@ -203,7 +216,7 @@ type Make = (
 interface Target {
   readonly base: AppReader;
   readonly store?: AppStore;
-  readonly context?: OperationContext;
+  readonly context?: Effects;
   readonly sharesValues?: boolean;
   readonly meter?: Meter | undefined;
 }

@@ -7,7 +7,7 @@ import { checkTimerId, checkTimerTime } from "../timers/timers.ts";
 import { decode } from "./shadow-store.ts";
 import type { Outside } from "./traps.ts";
 
-type Effects = Pick<OperationContext, "emit" | "schedule" | "cancel">;
+export type Effects = Pick<OperationContext, "emit" | "schedule" | "cancel">;
 
 /** Null means that the timer was cancelled. */
 type Timer = { readonly at: number; readonly operation: Uint8Array } | null;
@@ -33,7 +33,7 @@ export class ShadowEffects implements Effects {
     };
     this.schedule = (id, at, operation) => {
       // An invalid timer must fail at the same call as without the guard, or the two would charge differently.
-      if (meter !== undefined) outside(() => [checkTimerId(id), checkTimerTime(at)]);
+      outside(() => [checkTimerId(id), checkTimerTime(at)]);
       const bytes = outside(() => encodePayload(operation));
       this.timers.set(id, { at, operation: bytes });
       meter?.spend(TIMER_PRICE + writePrice(undefined, bytes));

@@ -8,6 +8,8 @@ export const CONFIG_KEY = "c/config";
 export const APP_VERSION_KEY = "c/app-version";
 /** The key of the hash of that version's rules file. It is absent if the parties have approved none. */
 export const APP_HASH_KEY = "c/app-hash";
+/** The key of the counts of a migration's timers. See `timers/migration.ts`. */
+export const MIGRATION_KEY = "c/migration";
 
 /** The prefix of the application's timer records. */
 export const TIMER_PREFIX = "t/";

@@ -15,6 +15,7 @@ import {
 } from "@narses/core";
 import { addKey, decodeOwnPayload, encodePayload, indexedKeys, removeKey } from "@narses/wire";
 import { TIMER_PREFIX } from "../state/state-keys.ts";
+import { countTimer } from "./migration.ts";
 
 const INDEX = "t";
 /** The key of the root of that index. Most applications have no timers, and so no root. */
@@ -81,6 +82,7 @@ export function setTimer(state: Writable, timer: Timer): void {
   const { at, client, publicKey, rid, payload } = timer;
   state.put(recordKey(timer.id), encodePayload([at, client, publicKey, rid, payload]));
   addKey(state, INDEX, indexKey(timer));
+  countTimer(state, timer, { pending: 1 });
 }
 
 /** Removes a timer, and returns whether it existed. */
@@ -89,6 +91,7 @@ export function removeTimer(state: Writable, id: string): boolean {
   if (timer === undefined) return false;
   state.delete(recordKey(id));
   removeKey(state, INDEX, indexKey(timer));
+  countTimer(state, timer, { pending: -1 });
   return true;
 }
 

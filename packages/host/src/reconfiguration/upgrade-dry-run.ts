@@ -6,7 +6,7 @@
  * an invalid reconfiguration that is rejected like any other, and each replica runs after that slot. A dry run is
  * neither replicated nor durable, so an `upgrade` that crashes a replica does not crash it again after a restart.
  */
-import { toHex, type Block, type Bundle, type ClusterConfig } from "@narses/core";
+import { behavioursOf, toHex, type Block, type Bundle, type ClusterConfig } from "@narses/core";
 import type { ClusterChange, Epochs } from "@narses/client";
 import * as z from "zod";
 import { CallError, createTimeShare, type RecentReaders, type TimeShare } from "@narses/runtime";
@@ -33,12 +33,13 @@ export interface UpgradeDryRuns {
   executed(block: Block): void;
 }
 
-export interface DryRunOptions extends Rehearsing {
+export interface DryRunOptions extends Omit<Rehearsing, "does" | "time"> {
   readonly epochs: Pick<Epochs, "current" | "clusterId">;
   readonly recentReaders: Pick<RecentReaders, "keys">;
   readonly self: number;
   /** A monotonic clock. */
   readonly nowMs: () => number;
+  readonly wallMs: () => number;
 }
 
 const question = z.strictObject({ trial: changeSchema, cue: z.string().min(16).max(64).optional() });
@@ -69,7 +70,8 @@ export function createUpgradeDryRuns(options: DryRunOptions): UpgradeDryRuns {
     requireTime(previewTime);
     const { appVersion = appVersionIn(options.state), appHash } = next;
     const startedMs = nowMs();
-    const outcome = previewTime.run(() => rehearseUpgrade({ ...options, skipsUpgrade: !isOwn }, appVersion, appHash));
+    const parts = { ...options, does: behavioursOf(next.parameters), time: options.wallMs(), skipsUpgrade: !isOwn };
+    const outcome = previewTime.run(() => rehearseUpgrade(parts, appVersion, appHash));
     return { ...outcome, ms: Math.round(nowMs() - startedMs) };
   }
   return {
@@ -100,9 +102,10 @@ export function createUpgradeDryRuns(options: DryRunOptions): UpgradeDryRuns {
           within: withinPartyLimit,
         };
         const readers = reads === "application" ? known : undefined;
+        const parts = { ...options, does: behavioursOf(wanted.next.parameters), time: timestampMs, readers };
         const startedMs = nowMs();
         wanted.outcome = {
-          ...time.run(() => rehearseUpgrade({ ...options, readers }, appVersion, appHash)),
+          ...time.run(() => rehearseUpgrade(parts, appVersion, appHash)),
           seq,
           ms: Math.round(nowMs() - startedMs),
         };

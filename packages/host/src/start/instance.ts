@@ -100,6 +100,7 @@ export async function startInstance(
       state,
       ordered: cluster.parameters.orderedKeys === true,
       nowMs: () => clock.monotonicMs(),
+      wallMs: () => clock.wallMs(),
     });
     const guests = new Guests(clock);
     const onPreflight = (next: ClusterConfig): void => guests.invite(next);

@@ -45,7 +45,8 @@ export function appWithoutStacks(app: Application): Application {
   for (const name of ["apply", "query", "genesis", "upgrade", "mayRead", "partyOf", "notices"] as const) {
     const method: unknown = app[name];
     if (typeof method !== "function") continue;
-    own[name] = (first: unknown, second: unknown): unknown => withoutStacks(() => method.call(app, first, second));
+    own[name] = (first: unknown, second: unknown, third: unknown): unknown =>
+      withoutStacks(() => method.call(app, first, second, third));
   }
   return own as unknown as Application;
 }

@@ -19,7 +19,7 @@ import {
 } from "@narses/core";
 import type { WaitingPlan } from "../base/waiting-plan.ts";
 import type { PeerState } from "@narses/network";
-import { keyHoldersIn, type Executor } from "@narses/execution";
+import { keyHoldersIn, migrationIn, type Executor } from "@narses/execution";
 import { appVersionsOf, featuresOf, type AppVersions } from "../features.ts";
 import { WAITING_CLIENTS_SHOWN_MAX } from "../limits.ts";
 import type { OrderingEngine } from "../base/port.ts";
@@ -176,6 +176,8 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly slow?: readonly SlowPart[];
   /** The last failed timer, and the state machine's `notices`. Absent without either, and while execution is halted. */
   readonly notices?: readonly Notice[];
+  /** Counts the timers that the last `upgrade` has started. `ran` includes `failed`. Absent if there were none. */
+  readonly migration?: { readonly ran: number; readonly failed: number; readonly pending: number };
   /** The plans that wait in this replica's mailbox. Absent if there are none. */
   readonly plans?: readonly WaitingPlan[];
   /** How much the cluster has used of each limit that it can reach with age. */
@@ -279,7 +281,6 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
   const aheadMs = timeAheadMs(header, sources.wallMs(), cluster.parameters);
   const notices = execution.halted === undefined ? sources.notices() : undefined;
   const plans = (execution.halted === undefined && sources.plans?.()) || [];
-  const idempotencyKeys = execution.halted === undefined ? keyHoldersOrNone(state) : [];
   const slow = sources.slow();
   const fork = sources.forks?.fork;
   const archivedSeq = sources.archiveMark.seq;
@@ -327,7 +328,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     ...(notices !== undefined && { notices }),
     ...(plans.length > 0 && { plans }),
     limits: sources.limits(header.seq, notices),
-    ...(idempotencyKeys.length > 0 && { idempotencyKeys }),
+    ...(execution.halted === undefined && countsIn(state)),
     clients: connections.size,
     pendingBundles: pending.size,
     pendingBytes: pending.bytes,
@@ -348,11 +349,13 @@ const clockOf = ({ replica, clockAheadMs }: PeerStatus): readonly ClockAhead[] =
   clockAheadMs === undefined ? [] : [{ replica, aheadMs: clockAheadMs }];
 
 /** The state cannot be read while another one is installed, or where it is damaged. The status must still be there. */
-function keyHoldersOrNone(state: StatusSources["state"]): ReturnType<typeof keyHoldersIn> {
+function countsIn(state: StatusSources["state"]): Pick<ReplicaStatus, "idempotencyKeys" | "migration"> {
   try {
-    return keyHoldersIn(state);
+    const idempotencyKeys = keyHoldersIn(state);
+    const migration = migrationIn(state);
+    return { ...(idempotencyKeys.length > 0 && { idempotencyKeys }), ...(migration !== undefined && { migration }) };
   } catch {
-    return [];
+    return {};
   }
 }
 

@@ -1,5 +1,5 @@
 /** Creates the second layer of a replica: it admits bundles, executes decided slots, replies, and transfers state. */
-import { primaryOf, traitsOf, type StableCheckpoint } from "@narses/core";
+import { behavioursOf, primaryOf, traitsOf, type StableCheckpoint } from "@narses/core";
 import { appVersionIn, nextTimer, type Executor } from "@narses/execution";
 import { Parties } from "../access/parties.ts";
 import { STATE_LOST, type HaltCell } from "../base/halt.ts";
@@ -210,9 +210,13 @@ export function createExecuting(ordering: Ordering): Executing {
   };
 }
 
-/** New rules begin with the first block of their epoch. The old ones may give no key a party, so that block is due at once. */
+/**
+ * New rules begin with the first block of their epoch. That block is due at once if the old rules may give no key a
+ * party, or if `upgrade` may start a migration.
+ */
 function awaitsRules({ cluster, epochs, state }: Ordering["parts"], executedSeq: number): boolean {
-  if (cluster.parameters.admitsByParty !== true || executedSeq !== epochs?.of(cluster.epoch)?.start.seq) return false;
+  if (executedSeq !== epochs?.of(cluster.epoch)?.start.seq) return false;
+  if (cluster.parameters.admitsByParty !== true && !behavioursOf(cluster.parameters).letsUpgradeSchedule) return false;
   return (cluster.appVersion ?? 1) > appVersionIn(state);
 }
 

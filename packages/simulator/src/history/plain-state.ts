@@ -102,7 +102,6 @@ export class PlainState implements OrderedStore {
 
   /** Returns the context for the next operation, and clears the emitted events. */
   contextOf(context: ApplyContext, previousTime: number, timer: string | undefined, meter: Meter): OperationContext {
-    const { client, publicKey, rid } = context;
     this.events = [];
     this.meter = meter;
     return {
@@ -117,17 +116,26 @@ export class PlainState implements OrderedStore {
         meter.spend(valuePrice(bytes));
         this.events.push(decoded(bytes));
       },
-      schedule: (id, at, operation) => {
-        const payload = encodePayload(operation);
-        meter.spend(TIMER_PRICE + writePrice(undefined, payload));
-        this.timers.set(id, { id, at: Math.ceil(at), client, publicKey, rid, payload });
-      },
+      schedule: this.scheduleAs(context),
       cancel: (id) => {
         meter.spend(TIMER_PRICE);
         const held = this.timers.get(id) !== undefined;
         this.timers.set(id, undefined);
         return held;
       },
+    };
+  }
+
+  /** Returns the function `schedule` for timers that run with this identity. */
+  scheduleAs({
+    client,
+    publicKey,
+    rid,
+  }: Pick<PlainTimer, "client" | "publicKey" | "rid">): OperationContext["schedule"] {
+    return (id, at, operation) => {
+      const payload = encodePayload(operation);
+      this.meter?.spend(TIMER_PRICE + writePrice(undefined, payload));
+      this.timers.set(id, { id, at: Math.ceil(at), client, publicKey, rid, payload });
     };
   }
 

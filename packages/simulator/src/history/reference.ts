@@ -21,6 +21,7 @@ import {
 import { hasher } from "@narses/crypto";
 import {
   Meter,
+  MIGRATOR,
   MINOR_SHARE,
   randomNumbers,
   REJECTION_CODE_LENGTH_MAX,
@@ -50,6 +51,8 @@ export interface AgreedSlot {
   readonly namesParty: boolean;
   /** True if a salt takes one of the places for the results of timers. */
   readonly saltsTimers: boolean;
+  /** True if `upgrade` gets a context. */
+  readonly letsUpgradeSchedule: boolean;
   readonly batch: Batch | undefined;
   /** The version of the rules that the cluster switches to before this slot. */
   readonly upgradeTo?: number | undefined;
@@ -116,10 +119,18 @@ function refusedTimer(app: Rules, state: PlainState, to: number): Mistake | unde
   return undefined;
 }
 
-function failedUpgrade(app: Rules, state: PlainState, to: number): Mistake | undefined {
+function failedUpgrade(app: Rules, state: PlainState, to: number, slot: AgreedSlot): Mistake | undefined {
   while (state.version < to) {
+    const scheduled = new Map<string, unknown>();
+    const schedule = (id: string, at: number, operation: unknown): void => {
+      state.scheduleAs(MIGRATOR)(id, at, operation);
+      scheduled.set(id, structuredClone(operation));
+    };
+    const context = slot.letsUpgradeSchedule ? { time: slot.header.timestampMs, schedule } : undefined;
     try {
-      atOnce(app.upgrade?.(state, state.version + 1), "upgrade must be synchronous");
+      atOnce(app.upgrade?.(state, state.version + 1, context), "upgrade must be synchronous");
+      for (const operation of scheduled.values())
+        conforming("operation", rulesAt(app, state.version + 1).operation, operation);
     } catch (error) {
       state.undo();
       return { of: "upgrade", id: `version ${state.version + 1}`, error };
@@ -166,7 +177,7 @@ export function replayApplication(
     };
     if (upgradeTo > state.version) {
       if (!failTimers && rulesFolderOf(app) !== undefined) mistake ??= refusedTimer(app, state, upgradeTo);
-      const failed = failedUpgrade(app, state, upgradeTo);
+      const failed = failedUpgrade(app, state, upgradeTo, log.get(seq) as AgreedSlot);
       mistake ??= failed;
       check(`the upgrade to version ${upgradeTo}`);
     }

@@ -3,6 +3,7 @@ import { AssertionError } from "node:assert";
 import process from "node:process";
 import {
   AppRejection,
+  behavioursOf,
   conforming,
   epoch,
   NULL_DIGEST,
@@ -121,7 +122,8 @@ export interface TestBench<
    */
   outage(ms: number): void;
   /**
-   * Switches to a later version of the rules, by default the newest, and runs the application's `upgrade`.
+   * Switches to a later version of the rules, by default the newest, and runs the application's `upgrade`. The timers
+   * that it schedules fire in the following blocks, so call `advance` to finish a migration.
    *
    * @throws AssertionError with the cause if `upgrade` fails.
    * @throws AssertionError if the new schema refuses a pending timer. `failTimers` says that this is meant, as
@@ -274,7 +276,8 @@ class Bench implements TestBench {
         `If these timers are meant to fail, call bench.upgrade(${version}, { failTimers: true })`;
       throw new AssertionError({ message });
     }
-    upgradeApp({ state: this.#state, app: this.#app, ordered: this.#isOrdered, logger: this.#logger }, version);
+    const parts = { state: this.#state, app: this.#app, ordered: this.#isOrdered, logger: this.#logger };
+    upgradeApp({ ...parts, does: behavioursOf(this.#setup.parameters), time: this.time }, version);
     this.#executor = this.#executorAt(this.#executor.head);
     this.#tables = new TableWatcher("used");
     this.#throwFailure();

@@ -92,6 +92,7 @@ export function linearizabilityOracle(
         admitsByParty: parameters?.admitsByParty === true,
         namesParty: parameters !== undefined && namesParty(parameters),
         saltsTimers: parameters !== undefined && behavioursOf(parameters).itemisesResults,
+        letsUpgradeSchedule: parameters !== undefined && behavioursOf(parameters).letsUpgradeSchedule,
         idle: results.map(idleOf),
         deferred: results.map(deferredOf),
       });
