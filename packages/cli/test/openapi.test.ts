@@ -128,3 +128,13 @@ test("no operation answers with a stream, and the streams are described beside t
   expect(required).toMatchObject([{ name: "limit" }]);
   expect(components.schemas["GatewayLiveUpdate"]).toMatchObject({ properties: { version: { type: "integer" } } });
 });
+
+test("bytes are hex text in a valid document, and `z.preprocess` leaves the variants their names", async () => {
+  const variants = z.discriminatedUnion("type", [typed("put", { data: z.instanceof(Uint8Array) }), typed("clear")]);
+  const { components } = await documentOf(variants);
+  const { data } = components.schemas["PutOperation"]!["properties"] as { data: { pattern: string } };
+  expect(data).toMatchObject({ type: "string", contentEncoding: "base16" });
+  expect(["", "00fF", "AP8="].map((text) => new RegExp(data.pattern).test(text))).toEqual([true, true, false]);
+  const preprocessed = await documentOf(z.preprocess((value) => value, variants));
+  expect(preprocessed.components.schemas).toHaveProperty("ClearOperation");
+});

@@ -2,7 +2,7 @@
 import { LIVE_STREAM_QUESTIONS_MAX, type LiveChange, type LiveRequest } from "@narses/client";
 import { bytesEqual } from "@narses/core";
 import { invalidRequest } from "./http-error.ts";
-import { encodedQuestion, liveBodyOf, verifiedRequest } from "./live-request.ts";
+import { liveBodyOf, verifiedRequest } from "./live-request.ts";
 
 /** The most bytes of all live questions of one page or stream. A change beyond it ends the stream. */
 const LIVE_STREAM_QUESTION_BYTES_MAX: number = 1 << 20;
@@ -11,6 +11,7 @@ export class LiveChanges {
   readonly #publicKey: Uint8Array;
   readonly #isSigned: boolean;
   readonly #clusterId: string;
+  readonly #encode: (question: unknown) => Uint8Array;
   /** The size of each question that the page has, by its index. */
   readonly #sizes: Map<number, number>;
   #nextIndex: number;
@@ -18,7 +19,12 @@ export class LiveChanges {
   #removed: number[] = [];
   #wake = (): void => undefined;
 
-  constructor({ publicKey, questions, isForwarded }: LiveRequest, clusterId: string) {
+  constructor(
+    { publicKey, questions, isForwarded }: LiveRequest,
+    clusterId: string,
+    encode: (question: unknown) => Uint8Array,
+  ) {
+    this.#encode = encode;
     this.#isSigned = isForwarded;
     this.#publicKey = publicKey;
     this.#clusterId = clusterId;
@@ -55,7 +61,7 @@ export class LiveChanges {
 
   #questionsIn(given: unknown): readonly Uint8Array[] {
     const body = liveBodyOf(given);
-    if (!this.#isSigned && body.signed === undefined) return body.questions.map(encodedQuestion);
+    if (!this.#isSigned && body.signed === undefined) return body.questions.map(this.#encode);
     const { publicKey, questions } = verifiedRequest(body, this.#clusterId);
     if (this.#isSigned && bytesEqual(publicKey, this.#publicKey)) return questions;
     throw invalidRequest("all questions of a stream must be signed with one key, or none of them", "signed");

@@ -21,6 +21,7 @@ import type { GatewayMirror, GatewayOptions } from "./options.ts";
 import { ALIVE, type Outlet } from "./outlet.ts";
 import type { MayShow, KeyGate } from "./key-gate.ts";
 import { awaitQuorum } from "./quorum.ts";
+import { bytesReaderOf } from "./request-bytes.ts";
 import type { UnreadWrites } from "./unread-writes.ts";
 
 /** The most streams of live answers of a gateway. A further one gets the status 503, unless another caller has more. */
@@ -87,7 +88,9 @@ export class LiveStreams {
     // Such a body cannot be a signed one, so the token alone decides whether it is worth parsing.
     if (!hasFewValues(bytes)) await gate.allowToken(asked, "reader", 0);
     const body = liveBodyOf(parseBody(bytes));
-    const { request, mayShow } = await this.#requestOf(asked, body);
+    const schemas = body.signed === undefined ? await this.#parts.signer?.app?.() : undefined;
+    const encode = (question: unknown): Uint8Array => encodedQuestion(bytesReaderOf(schemas?.question)(question));
+    const { request, mayShow } = await this.#requestOf(asked, body, encode);
     const current = await connection();
     await awaitQuorum(current);
     const caller = [...guard.callerOf(asked), toHex(request.publicKey)];
@@ -98,7 +101,7 @@ export class LiveStreams {
     }
     let releaseQuestions: (() => void) | undefined;
     try {
-      const changes = new LiveChanges(request, current.epochs.clusterId);
+      const changes = new LiveChanges(request, current.epochs.clusterId, encode);
       releaseQuestions = this.#takeQuestions(caller, changes, outlet);
       source?.(({ body: added, removed }) => {
         guard.admit(asked, added === undefined ? 1 : ORDERED_COST);
@@ -124,7 +127,11 @@ export class LiveStreams {
   }
 
   /** A request needs the role that the same question needs when it is ordered, at `/forward` or at `/query`. */
-  async #requestOf(asked: Asked, body: ReturnType<typeof liveBodyOf>): Promise<Allowed> {
+  async #requestOf(
+    asked: Asked,
+    body: ReturnType<typeof liveBodyOf>,
+    encode: typeof encodedQuestion,
+  ): Promise<Allowed> {
     const { gate, mirror, connection } = this.#parts;
     if (body.signed !== undefined) {
       await gate.allowPublic(asked, "writer", 0);
@@ -135,7 +142,7 @@ export class LiveStreams {
     const mayShow = await gate.allowToken(asked, "reader", 0);
     const publicKey = await mirror.callerOf(tokenOf(asked.req.raw));
     if (publicKey !== undefined)
-      return { request: { questions: body.questions.map(encodedQuestion), publicKey, isForwarded: false }, mayShow };
+      return { request: { questions: body.questions.map(encode), publicKey, isForwarded: false }, mayShow };
     throw new HttpError(
       403,
       "ACCESS_DENIED",

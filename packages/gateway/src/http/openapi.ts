@@ -11,6 +11,8 @@ type Part = Readonly<Record<string, unknown>>;
 const text = { type: "string" };
 const count = { type: "integer", format: "int64", minimum: 0 };
 const base64 = { type: "string", contentEncoding: "base64" };
+/** An application has no schema for what it returns or emits. */
+const value = { description: "any value of the application; its bytes are hex text (base16), in small letters" };
 const ref = (name: string): Part => ({ $ref: `#/components/schemas/${name}` });
 const object = (properties: Part, ...required: string[]): Part => ({ type: "object", properties, required });
 const json = (description: string, schema: Part): Part => ({
@@ -53,12 +55,12 @@ const CONSISTENCY = { ...text, enum: ["ordered", "fast"] };
 const SCHEMAS = {
   GatewayError: object({ error: ERROR }, "error"),
   GatewayAnswer: object(
-    { result: {}, seq: count, receipt: base64, consistency: CONSISTENCY, fallback: text },
+    { result: value, seq: count, receipt: base64, consistency: CONSISTENCY, fallback: text },
     "result",
     "seq",
   ),
   GatewayOutcome: object(
-    { status: { enum: ["ok", "refused", "not-executed", "unknown", "answered"] }, result: {}, ...FAILURE },
+    { status: { enum: ["ok", "refused", "not-executed", "unknown", "answered"] }, result: value, ...FAILURE },
     "status",
   ),
 };
@@ -70,7 +72,7 @@ const ENTRY = {
   ...object({ operation: ref("Operation"), idempotencyKey: { ...text, minLength: 1, maxLength: 255 } }, "operation"),
   additionalProperties: false,
 };
-const ANSWERS = { type: "array", items: object({ status: count, result: {}, seq: count, error: ERROR }, "status") };
+const ANSWERS = { type: "array", items: object({ status: count, result: value, seq: count, error: ERROR }, "status") };
 
 const SIGNING = {
   "/submit": {
@@ -95,7 +97,7 @@ const SIGNING = {
   },
 };
 
-const CHANGED = { type: "array", items: object({ index: count, result: {}, error: ERROR }, "index") };
+const CHANGED = { type: "array", items: object({ index: count, result: value, error: ERROR }, "index") };
 const RULES_VERSION = { ...count, description: "the version of the application's rules" };
 const LIVE_UPDATE = object({ seq: count, version: RULES_VERSION, answers: CHANGED }, "seq", "answers");
 const QUESTIONS = { type: "array", items: ref("Question"), minItems: 1, maxItems: LIVE_STREAM_QUESTIONS_MAX };
@@ -113,7 +115,7 @@ const LIVE = {
   ),
 };
 
-const EVENT = { id: text, seq: count, index: count, time: count, client: { type: ["string", "null"] }, event: {} };
+const EVENT = { id: text, seq: count, index: count, time: count, client: { type: ["string", "null"] }, event: value };
 const PAGE = {
   events: { type: "array", items: object(EVENT, ...Object.keys(EVENT)) },
   next: text,

@@ -3,12 +3,13 @@
  * after the components, and cannot follow a reference into `$defs`. Each variant and each definition therefore becomes
  * a component.
  */
+import { BYTES_MARK } from "./json-schema.ts";
 
 type Schema = Readonly<Record<string, unknown>>;
 
 const COMPONENTS = "#/components/schemas/";
 /** These keywords do not change which values a schema accepts. */
-const ANNOTATIONS = ["title", "description", "examples", "deprecated", "$comment"];
+const ANNOTATIONS = ["title", "description", "examples", "deprecated", "$comment", BYTES_MARK];
 /** Generators name files after components, and those names are limited. */
 const WORDS_LENGTH_MAX = 80;
 
@@ -62,7 +63,7 @@ type Definitions = ReadonlyMap<string, Definition>;
 const forUri = (text: string): string => (/\p{Surrogate}/u.test(text) ? text : encodeURIComponent(text));
 
 /** Libraries differ in how much of a key they escape. */
-function definitionsIn($defs: unknown): Definitions {
+export function definitionsIn($defs: unknown): Definitions {
   const entries = Object.entries(isSchema($defs) ? $defs : {}).flatMap(([key, schema]) => {
     const definition = { key, schema };
     const escaped = key.replaceAll("~", "~0").replaceAll("/", "~1");

@@ -11,6 +11,7 @@ import type { GatewaySigner, MirrorGatewayOptions, SignedAnswer } from "./option
 import { whileConnected } from "./outlet.ts";
 import type { KeyGate } from "./key-gate.ts";
 import { awaitQuorum } from "./quorum.ts";
+import { bytesReaderOf } from "./request-bytes.ts";
 
 /** The most operations in one request to `/submit-many`. A longer list gets the status 400. */
 export const GATEWAY_OPERATIONS_MAX = 100;
@@ -77,7 +78,9 @@ async function query(
   if (asked !== undefined && asked !== "fast" && asked !== "ordered")
     throw invalidRequest("consistency must be ordered or fast", "consistency");
   const tried = wantsReceipt(context) ? "ordered" : (asked ?? "ordered");
-  const [question, token] = [await readJson(raw), tokenOf(raw)];
+  const body = await readJson(raw);
+  const question = bytesReaderOf((await signer.app?.())?.question)(body);
+  const token = tokenOf(raw);
   const local =
     asked === undefined && !wantsReceipt(context) ? await askMirror(question, { token, signal }, options) : undefined;
   if (local !== undefined) return local;
@@ -95,11 +98,14 @@ export function addSigningRoutes(
   options: MirrorGatewayOptions,
 ): void {
   const { note, refusalStatus = {} } = options;
+  async function submit(context: Context, body: unknown, key: string | undefined): Promise<object> {
+    const operation = bytesReaderOf((await signer.app?.())?.operation)(body);
+    return bodyOf(context, await signer.submit(operation, key, { token: tokenOf(context.req.raw) }));
+  }
   app.post("/submit", async (context) => {
     await gate.allowToken(context, "writer", ORDERED_COST);
-    const { raw } = context.req;
     const key = checkedKey(context.req.header("idempotency-key"), "idempotency-key");
-    return jsonResponse(bodyOf(context, await signer.submit(await readJson(raw), key, { token: tokenOf(raw) })));
+    return jsonResponse(await submit(context, await readJson(context.req.raw), key));
   });
   app.post("/submit-many", async (context) => {
     await gate.allowToken(context, "writer", ORDERED_COST);
@@ -114,7 +120,7 @@ export function addSigningRoutes(
     const outcomes = await Promise.all(
       entries.map(async ({ operation, key }) => {
         try {
-          return { status: 200, ...bodyOf(context, await signer.submit(operation, key, { token: tokenOf(raw) })) };
+          return { status: 200, ...(await submit(context, operation, key)) };
         } catch (error) {
           return answerTo(error, { refusalStatus, note });
         }
