@@ -7,7 +7,7 @@ const TOPICS = [
   ["State machines", /core\/src\/application\/application|execution\/src/],
   ["Clients", /client\/src\/(app-client|client-api|options)|connect\/src\/connect/],
   ["Requests and events", /client\/src\/(submit|reads|events|sessions|gateway|live)/],
-  ["Mirrors", /mirror\/src\/follow|connect\/src\/follow|client\/src\/blocks/],
+  ["Mirrors", /mirror\/src\/follow|connect\/src\/(follow|copy-state)|client\/src\/blocks/],
   ["Proofs", /client\/src\/verify|mirror\/src|\/(receipt|evidence)\./],
   ["Keys", /crypto\/src|client\/src\/(support\/signing|connection\/access)/],
   ["Replicas", /host\/src\/(home|start)|rules\/src/],

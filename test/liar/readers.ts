@@ -4,6 +4,8 @@ import { hasher } from "@narses/crypto";
 import { runningSource, saveSnapshot } from "@narses/host";
 import {
   connect,
+  copyState,
+  defineTable,
   fetchAgreedBlock,
   follow,
   signingKeyFromSeed,
@@ -144,6 +146,11 @@ const LIBRARY: Record<string, Reader> = {
     return bytes;
   }),
   "a mirror": truthful("follow mark", mirrored),
+  copyState: truthful("follow mark", ({ site, app }) =>
+    copyState({ cluster: site.client.epochs.file, app, ...(key && { key }) }, ({ pages }) =>
+      Array.fromAsync(pages(defineTable("v"))),
+    ),
+  ),
   "a mirror that needs a snapshot": truthful("snapshot", (scene) => {
     scene.site.isPruned = true;
     return mirrored(scene);

@@ -104,7 +104,7 @@ export { verifyEvidence, type VerifiedEvidence } from "./verify/evidence.ts";
 export { checkClientSignature, type FailedCheck } from "./verify/invalid.ts";
 export { signChange } from "./epochs/sign-change.ts";
 export { withSignature, type AnySigningKey, type AsyncSigningKey } from "./support/signing.ts";
-export { syncDatabase, type DatabaseSync, type SyncOptions } from "./blocks/sync-database.ts";
+export { positionAfter, syncDatabase, type DatabaseSync, type SyncOptions } from "./blocks/sync-database.ts";
 export {
   LIVE_QUESTIONS_MAX,
   LIVE_STREAM_QUESTIONS_MAX,

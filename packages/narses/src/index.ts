@@ -1,6 +1,6 @@
 /** `narses` is the main entry, for applications and their operators on Node. It holds defaults and no logic. */
 export * from "./vocabulary.ts";
-export { connect, follow, type ConnectOptions, type FollowOptions } from "@narses/connect";
+export { connect, copyState, follow, type ConnectOptions, type FollowOptions, type StateCopy } from "@narses/connect";
 export { createKeyFile, loadKeyFile, type CreateKeyOptions, type KeyFile, type LoadKeyOptions } from "@narses/crypto";
 export { DeterminismViolation, guardDeterminism, type GuardOptions, type Hazard } from "@narses/execution";
 export {

@@ -10,8 +10,10 @@ import { applyPlan, planChange, saveSnapshot, signPlan } from "../src/admin.ts";
 import {
   AppRejection,
   connect,
+  copyState,
   cursorText,
   defineStateMachine,
+  defineTable,
   parseCursor,
   silentLogger,
   startReplica,
@@ -263,3 +265,22 @@ test.each(["pbft", "raft"] as const)(
     await expect(firstEvent(old, own)).rejects.toHaveProperty("data.reason", "history");
   },
 );
+
+test("`copyState` shows one block while the cluster goes on, and `syncDatabase` continues right after it", async () => {
+  await using client = await connect(files);
+  const { result: count } = await client.submit(1);
+  const apply = vi.fn(app.apply);
+  const copied = await copyState({ ...files, app: { ...app, apply } }, async ({ pages, position }) => {
+    apply.mockClear();
+    for (let i = 0; i < 10; i++) await client.submit(1);
+    // The mirror waits, so that no amount of writing can exhaust its held state.
+    expect(apply.mock.calls.length).toBeLessThanOrEqual(1);
+    return { position, rows: (await Array.fromAsync(pages(defineTable("c")))).flat() };
+  });
+  expect(copied.rows).toEqual([{ id: "ount", value: count }]);
+  const events: unknown[] = [];
+  const sync = await syncDatabase(client, { after: copied.position, onBlock: (block) => events.push(...block.events) });
+  await sync.reached((await client.submit(1)).seq);
+  expect(events).toEqual(Array.from({ length: 11 }, (_, i) => count + i + 1));
+  await expect(copyState(files, () => Promise.reject(new RangeError("the disk is full")))).rejects.toThrow("is full");
+});

@@ -1,6 +1,7 @@
 /** Keeps a user's own database in step with the cluster. */
 import { NarsesError, originOf, type AppTypes, type ClusterConfig, type EventOf } from "@narses/core";
 import type { AppClient } from "../app-client.ts";
+import type { Epochs } from "../epochs/epochs.ts";
 import { cursorText, parseCursor, type EventCursor } from "../events/cursor.ts";
 import { isSlot } from "../events/event-votes.ts";
 import { checkPosition, tagOf } from "../events/position.ts";
@@ -46,6 +47,10 @@ export interface DatabaseSync {
   close(): Promise<void>;
 }
 
+/** Returns the position of a database that holds block `seq`. */
+export const positionAfter = (epochs: Epochs, seq: number): string =>
+  cursorText({ seq, index: Infinity, history: tagOf(epochs) });
+
 const OPTIONS: readonly string[] = ["after", "from", "onBlock", "signal"] satisfies (keyof SyncOptions)[];
 
 /** The options are checked strictly, because a misspelt `after` would apply every block again. */
@@ -69,7 +74,7 @@ function refuseIfRestored(cluster: ClusterConfig): void {
   if (restoredAt === undefined) return;
   const message =
     `this cluster was restored from block ${restoredAt} of another, and has no events for what came before. ` +
-    "Copy the state into the database, and pass `from`, the first block that the copy lacks";
+    "Fill the database with `copyState`, and pass its position as `after`";
   throw new NarsesError("POSITION_INVALID", message, { reason: "restored", restoredAt });
 }
 
@@ -115,12 +120,11 @@ class Delivery implements DatabaseSync {
 
   async #deliver(client: AppClient, { onBlock, signal: given }: SyncOptions): Promise<void> {
     const { signal, end } = deadline(Infinity, [given, this.#stop.signal]);
-    const history = tagOf(client.epochs);
     let isHandling = false;
     try {
       for await (const block of client.blocks({ from: this.seq + 1, signal })) {
         isHandling = true;
-        await onBlock(block, cursorText({ seq: block.seq, index: Infinity, history }));
+        await onBlock(block, positionAfter(client.epochs, block.seq));
         isHandling = false;
         this.#advance(block.seq);
       }
