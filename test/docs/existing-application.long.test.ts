@@ -158,6 +158,15 @@ test.runIf(hasPrograms("pg_config", "sqlite3")).each([
     const own = labelsOf(writer).flatMap((label) => [`acme.${label}|acme`, `acme.${label}|birch`]);
     expect(rows.filter((row) => row.startsWith(`acme.w${writer}-`))).toEqual(own);
   }
+
+  const tables = () =>
+    ["SELECT * FROM parcels ORDER BY id", "SELECT parcel, holder FROM history ORDER BY parcel, number"].map(
+      database.select,
+    );
+  const followed = tables();
+  database.select("DELETE FROM history; UPDATE parcels SET holder = 'nobody'");
+  const copying = node(`${EXAMPLE}copy.ts`, clusterPath, adminKeyPath, database.address, rules);
+  expect([(await copying.ended()).status, tables()]).toEqual([0, followed]);
 });
 
 test("the demo's commands do what it says, also after a restart", async () => {

@@ -53,6 +53,7 @@ export const SECTIONS: readonly Section[] = [
       "determinism",
       "timers-and-events",
       "existing-application",
+      "recipes",
       "database",
       "work",
       "versions",

@@ -31,7 +31,7 @@ function sqlite(path: string): Database {
 }
 
 function postgres(connectionString: string): Database {
-  const pool = new pg.Pool({ connectionString });
+  const pool = new pg.Pool({ connectionString, allowExitOnIdle: true });
   // A lost connection also fails its next statement, and is handled there.
   pool.on("error", () => undefined).on("connect", (connection) => connection.on("error", () => undefined));
   const sqlOn =
@@ -53,5 +53,7 @@ export async function openDatabase(address: string): Promise<Database> {
   await database.sql("CREATE TABLE IF NOT EXISTS parcels (id TEXT PRIMARY KEY, contents TEXT, holder TEXT)");
   await database.sql("CREATE TABLE IF NOT EXISTS history (number INTEGER PRIMARY KEY, parcel TEXT, holder TEXT)");
   await database.sql("CREATE INDEX IF NOT EXISTS history_of_parcel ON history (parcel)");
+  await database.sql("CREATE TABLE IF NOT EXISTS progress (id INTEGER PRIMARY KEY, seq BIGINT, position TEXT)");
+  await database.sql("INSERT INTO progress VALUES (1, 0, NULL) ON CONFLICT DO NOTHING");
   return database;
 }

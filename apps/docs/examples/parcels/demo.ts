@@ -46,7 +46,13 @@ await load(old.sql, "acme", { cluster, key: path("acme.key") });
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit());
 await Promise.all(
   ORGANISATIONS.map(async (name, index) => {
-    const args = [cluster, path(`${name}.key`), path(`${name}.sqlite`), String(port + index)];
+    const args = [
+      cluster,
+      path(`${name}.key`),
+      path(`${name}.sqlite`),
+      String(port + index),
+      path(`${name}-documents`),
+    ];
     const server = fork(new URL("server.ts", import.meta.url), args, { stdio: ["ignore", "pipe", "inherit", "ipc"] });
     process.on("exit", () => server.kill());
     server.on("exit", (status) => process.exit(status ?? 0));

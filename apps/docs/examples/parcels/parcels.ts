@@ -6,6 +6,7 @@ export interface Parcel {
   readonly id: string;
   readonly contents: string;
   readonly holder: string;
+  readonly grams?: number | undefined;
 }
 
 export async function saveParcel(sql: Sql, { id, contents, holder }: Parcel): Promise<void> {

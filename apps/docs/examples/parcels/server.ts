@@ -1,21 +1,20 @@
 import { once } from "node:events";
-import type { Request, Response } from "express";
+import express, { type Request, type Response } from "express";
 import { connect, NarsesError, syncDatabase } from "narses";
 import { app, type Operation } from "./app.ts";
 import { openDatabase } from "./database.ts";
+import { keepDocument } from "./documents.ts";
 import { createWeb, saveParcel } from "./parcels.ts";
 
 const [cluster = "cluster.json", key = "client.key", address = "parcels.sqlite", port = "3000"] = process.argv.slice(2);
+const documents = process.argv[6] ?? "documents";
 const client = await connect({ cluster, key, app });
 const database = await openDatabase(address);
-await database.sql("CREATE TABLE IF NOT EXISTS progress (id INTEGER PRIMARY KEY, seq BIGINT, position TEXT)");
-await database.sql("INSERT INTO progress VALUES (1, 0, NULL) ON CONFLICT DO NOTHING");
 const [stored] = await database.sql<{ seq: unknown; position: string | null }>("SELECT * FROM progress");
 if (stored?.position === null && Number(stored.seq) !== 0) throw new RangeError("the table progress has no position");
 
 const sync = await syncDatabase(client, {
-  // After you have rebuilt the tables, set position to "copied", and seq to the last block that they hold.
-  ...(stored?.position === "copied" ? { from: Number(stored.seq) + 1 } : { after: stored?.position }),
+  after: stored?.position,
   onBlock: ({ seq, events }, position) =>
     database.transaction(async (sql) => {
       // No row changes if another process has already stored this block.
@@ -39,8 +38,7 @@ function fail(response: Response, error: unknown): undefined {
   } else throw error;
 }
 
-async function write(request: Request, response: Response, fields: Partial<Operation>): Promise<void> {
-  const operation = { ...request.body, ...fields } as Operation; // The client checks it against the schema.
+async function write(request: Request, response: Response, operation: Operation): Promise<void> {
   const idempotencyKey = request.get("idempotency-key");
   const done = await client.submit(operation, { idempotencyKey }).catch((error: unknown) => fail(response, error));
   if (done === undefined) return;
@@ -48,11 +46,22 @@ async function write(request: Request, response: Response, fields: Partial<Opera
   response.json(done.result);
 }
 
+// The client checks each body against the schema.
 const web = createWeb(database.sql);
-web.post("/parcels", (request, response) => write(request, response, { type: "register" }));
+web.post("/parcels", (request, response) => write(request, response, { ...request.body, type: "register" }));
 web.post("/parcels/:id/handovers", (request, response) =>
-  write(request, response, { type: "handOver", id: request.params.id }),
+  write(request, response, { ...request.body, type: "handOver", id: request.params.id }),
 );
+web.post("/parcels/:id/policy", (request, response) =>
+  write(request, response, { ...request.body, type: "insure", id: request.params.id }),
+);
+web.put("/parcels/:id/waybill", express.raw({ limit: 2 ** 24 }), async (request, response) => {
+  if (!(request.body instanceof Uint8Array))
+    return void response.status(415).json({ message: "send application/octet-stream" });
+  const fingerprint = await keepDocument(documents, request.body);
+  await write(request, response, { type: "attach", id: request.params.id, ...fingerprint });
+});
+web.use("/documents", express.static(documents));
 await once(web.listen(Number(port), "127.0.0.1"), "listening");
 console.log(`ready http://127.0.0.1:${port}`);
 await sync.done; // If delivery stops, the process ends, and its supervisor starts it again.
