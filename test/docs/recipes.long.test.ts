@@ -1,7 +1,7 @@
 /** Runs the example's worker, copy and server as real processes, against a cluster that is lost and restored. */
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { createServer } from "node:http";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -66,7 +66,7 @@ async function openInsurer() {
   const answers = new Map<string, string>();
   const requests: string[] = [];
   const hooks = { beforeSale: async (_parcel: string) => true, afterSale: async () => {} };
-  const server = createServer(async (request, response) => {
+  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const key = String(request.headers["idempotency-key"]);
     const { parcel } = JSON.parse(await text(request)) as { parcel: string };
     requests.push(parcel);
@@ -74,7 +74,8 @@ async function openInsurer() {
     if (!answers.has(key)) answers.set(key, `policy ${sold.push(parcel)}`);
     await hooks.afterSale();
     response.end(answers.get(key));
-  }).listen(0, "127.0.0.1");
+  }
+  const server = createServer((request, response) => void answer(request, response)).listen(0, "127.0.0.1");
   onTestFinished(() => void server.close());
   await once(server, "listening");
   return { sold, requests, hooks, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };

@@ -57,6 +57,12 @@ test.each(["0", "0x00", "zz", "00 ff", "AP8="])("the text %j is refused with its
   expect(() => read({ files: [HEX, text] })).toThrow(expect.objectContaining({ status: 400, field: "files.1" }));
 });
 
+test("a missing or a forbidden field is left to the schema, which then names only that field", () => {
+  const schema = z.strictObject({ data: bytes, name: z.string() });
+  const read = bytesReaderOf(schema)({ data: HEX, other: HEX });
+  expect(schema.safeParse(read).error?.issues).toMatchObject([{ path: ["name"] }, { keys: ["other"] }]);
+});
+
 test("a request that is nested deeper than any payload does not overflow the stack", () => {
   const sent = JSON.parse(`${'{"data":"","children":['.repeat(20_000)}${"]}".repeat(20_000)}`) as unknown;
   expect(bytesReaderOf(tree)(sent)).toHaveProperty("data", new Uint8Array());

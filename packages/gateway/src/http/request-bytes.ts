@@ -39,6 +39,14 @@ const itemOf = ({ prefixItems, items = ANYTHING }: Schema, index: number): Schem
 const allowsText = (schema: Schema, text: string): boolean =>
   "const" in schema ? schema.const === text : (schema.enum?.includes(text) ?? true);
 
+/** Returns one object for the parts of an intersection. A field may have the schema that any of them gives it. */
+function withFieldsOf(parts: readonly Schema[]): Schema {
+  const fields = new Map<string, { readonly anyOf: Schema[] }>();
+  for (const { properties = {} } of parts)
+    for (const [name, schema] of Object.entries(properties)) fields.getOrInsert(name, { anyOf: [] }).anyOf.push(schema);
+  return { properties: Object.fromEntries(fields) };
+}
+
 function bytesOf(text: string, path: readonly string[]): Uint8Array {
   try {
     return Uint8Array.fromHex(text);
@@ -54,40 +62,42 @@ function createReader(root: Record<string, unknown>): BytesReader {
 
   /** Follows references and unions. */
   function alternativesOf(schema: Schema): readonly Schema[] {
-    if (known.has(schema)) return known.get(schema) ?? [];
-    known.set(schema, []); // A union may contain itself.
-    return known.set(schema, expanded(schema)).get(schema) ?? [];
+    if (!known.has(schema)) {
+      known.set(schema, []); // A union may contain itself.
+      known.set(schema, expanded(schema));
+    }
+    return known.get(schema) ?? [];
   }
 
-  function expanded(schema: Schema): readonly Schema[] {
+  function expanded(schema: Schema | boolean): readonly Schema[] {
+    if (typeof schema === "boolean") return schema ? [ANYTHING] : [];
     const { $ref, anyOf, oneOf, allOf } = schema;
     if (schema[BYTES_MARK] === false) return [ANYTHING];
     if ($ref !== undefined) return alternativesOf(($ref === "#" ? root : definitions.get($ref)?.schema) ?? ANYTHING);
     if (allOf === undefined) return (anyOf ?? oneOf)?.flatMap(alternativesOf) ?? [schema];
-    const fields = allOf.flatMap(alternativesOf).flatMap(({ properties = {} }) => Object.entries(properties));
-    const byName = Map.groupBy(fields, ([name]) => name).entries();
-    return [
-      { properties: Object.fromEntries(byName.map(([name, all]) => [name, { anyOf: all.map(([, one]) => one) }])) },
-    ];
+    return [withFieldsOf(allOf.flatMap(alternativesOf))];
   }
 
   /** Returns false only if the schema surely refuses the value. In an object, it looks only at texts such as `type`. */
   function mayAccept(schema: Schema, value: string | object): boolean {
-    const { type, properties = {} } = schema;
-    if (type !== undefined && ![type].flat().includes(Array.isArray(value) ? "array" : typeof value)) return false;
+    // No name of a type is a part of another, so `includes` serves one name as it serves a list.
+    if (schema.type?.includes(Array.isArray(value) ? "array" : typeof value) === false) return false;
     if (typeof value === "string") return allowsText(schema, value);
-    return Object.entries(properties).every(([name, property]) => {
+    for (const name in schema.properties) {
       const field = (value as Readonly<Record<string, unknown>>)[name];
-      return typeof field !== "string" || alternativesOf(property).some((one) => allowsText(one, field));
-    });
+      if (typeof field !== "string") continue;
+      if (!alternativesOf(propertyOf(schema, name)).some((one) => allowsText(one, field))) return false;
+    }
+    return true;
   }
 
   /** An object that lacks a field still gets its bytes, so that the schema's refusal names only that field. */
   function candidatesFor(value: string | object, schemas: readonly Schema[]): readonly Schema[] {
-    const possible = [...new Set(schemas.flatMap(alternativesOf))].filter((schema) => mayAccept(schema, value));
-    const complete = possible.filter(({ required = [] }) =>
-      required.every((name) => Object.hasOwn(value as object, name)),
-    );
+    const possible: Schema[] = [];
+    for (const schema of new Set(schemas))
+      for (const one of alternativesOf(schema)) if (mayAccept(one, value)) possible.push(one);
+    if (possible.length === 1 || typeof value === "string") return possible;
+    const complete = possible.filter(({ required = [] }) => required.every((name) => Object.hasOwn(value, name)));
     return complete.length > 0 ? complete : possible;
   }
 
