@@ -35,6 +35,7 @@ export { allExecuted } from "./sessions/session.ts";
 export { endLease, leaseReader, leaseStore } from "./state/app-store.ts";
 export { APP_KEY_BYTES_MAX, appKey, CONFIG_KEY, type SessionName } from "./state/state-keys.ts";
 export { decodeValue } from "./state/value-cache.ts";
+export { migrationIn, MIGRATOR } from "./timers/migration.ts";
 export { refusedTimers } from "./timers/refused-timers.ts";
 export { allTimers, nextTimer, timerPlace, type Timer } from "./timers/timers.ts";
 export type { FailedTimer } from "./executor/due.ts";
