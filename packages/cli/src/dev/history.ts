@@ -1,6 +1,7 @@
 /** The ordered operations of `narses dev`, which are replayed when the application changes or `dev` restarts. */
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { replaceFile } from "@narses/storage";
+import { decodePayload, encodePayload } from "@narses/wire";
 
 export interface Entry {
   readonly n: number;
@@ -45,7 +46,7 @@ export class History {
 
   /** Returns false when there is no room. */
   add(entry: Entry): boolean {
-    const line = `${JSON.stringify(entry)}\n`;
+    const line = lineOf(entry);
     if (this.#entries.length >= OPERATIONS_MAX || this.#bytes + line.length > BYTES_MAX) {
       this.lost++;
       return false;
@@ -59,17 +60,30 @@ export class History {
 
   /** Replaces the history, for example with the outcomes of a replay. */
   replace(entries: readonly Entry[]): void {
-    const text = entries.map((entry) => `${JSON.stringify(entry)}\n`).join("");
+    const text = entries.map(lineOf).join("");
     replaceFile(this.#file, text);
     this.#entries = [...entries];
     this.#bytes = text.length;
   }
 }
 
+/** JSON has no bytes, so an operation that has any is stored as its encoding, in base64. */
+function lineOf(entry: Entry): string {
+  let hasBytes = false;
+  const text = JSON.stringify(entry, (_, value: unknown) => {
+    hasBytes ||= value instanceof Uint8Array;
+    return hasBytes ? undefined : value;
+  });
+  if (!hasBytes) return `${text}\n`;
+  return `${JSON.stringify({ ...entry, operation: undefined, encoded: encodePayload(entry.operation).toBase64() })}\n`;
+}
+
 function read(line: string): readonly Entry[] {
   try {
-    const entry = JSON.parse(line) as Partial<Entry> | null;
-    return typeof entry?.n === "number" && "operation" in entry ? [entry as Entry] : [];
+    const { encoded, ...entry } = JSON.parse(line) as Partial<Entry> & { readonly encoded?: string };
+    const decoded = encoded === undefined ? undefined : decodePayload(Uint8Array.fromBase64(encoded));
+    if (decoded?.ok === true) Object.assign(entry, { operation: decoded.value });
+    return typeof entry.n === "number" && "operation" in entry ? [entry as Entry] : [];
   } catch {
     return [];
   }
