@@ -8,3 +8,4 @@ export type {
   TestBench,
   TestBenchOptions,
 } from "@narses/simulator";
+export type { OperationResult } from "@narses/wire";
