@@ -157,7 +157,10 @@ async function read(
     const age =
       `as of block ${seq} (${new Date(timestampMs).toISOString()}), ` +
       `proven by a checkpoint of replicas ${signers.join(", ")}`;
-    const text = `${present ? visible(toJson(value)) : "there is no such key"}   ${output.style("dim", age)}${kept}`;
+    const absent = key.endsWith("/")
+      ? "there is no such key; --prefix lists the keys that begin so"
+      : "there is no such key";
+    const text = `${present ? visible(toJson(value)) : absent}   ${output.style("dim", age)}${kept}`;
     output.result(
       {
         key,

@@ -108,7 +108,8 @@ async function useHistory(
 
 export const withHistory: typeof useHistory = (...args) =>
   useHistory(...args).catch((error: unknown) => {
-    // The usual advice for these errors names --from-replica, which these commands lack.
-    const isOfBlocks = error instanceof NarsesError && error.code.startsWith("BLOCKS_");
-    throw isOfBlocks ? new CommandError(error.code, EXIT.unreachable, error.message, error.data) : error;
+    // The usual advice for these errors names --from-replica, which these commands lack, and a replica that is behind.
+    if (!(error instanceof NarsesError) || !error.code.startsWith("BLOCKS_")) throw error;
+    const data = { ...error.data, runbook: "build/inspecting.md" };
+    throw new CommandError(error.code, EXIT.unreachable, error.message, data);
   });

@@ -39,7 +39,7 @@ function pageOf(list: Iterable<Listed<object>>): Pick<InspectedPage, "items" | "
 function matches({ signer = "", party, result }: EncodedReport, { filter, onlyRefused }: InspectRequest): boolean {
   if (onlyRefused && !hasFailed(result)) return false;
   // A short name of a party, such as "a", must not also find every key that begins with it.
-  return filter === "" || party === filter || (filter.length >= 8 && signer.startsWith(filter));
+  return filter === "" || party === filter || (filter.length >= 8 && signer.startsWith(filter.toLowerCase()));
 }
 
 export class Inspector {

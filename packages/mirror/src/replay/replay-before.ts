@@ -58,7 +58,7 @@ function noGenesis(before: number): NarsesError {
   const advice =
     before === Infinity
       ? "it has given no checkpoint; `snapshot save` makes one"
-      : `its first blocks cannot be executed again; pass --snapshot with a snapshot of it from before block ${before}`;
+      : `only the blocks after one of its own snapshots can be executed again; pass --snapshot with one from before block ${before}, or leave out --app`;
   return new NarsesError("BLOCKS_MISSING", `this cluster began with a restored state, and ${advice}`);
 }
 
