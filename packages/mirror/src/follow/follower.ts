@@ -10,6 +10,8 @@ import { LocalChain } from "./local-chain.ts";
 
 /** A new mirror begins with a snapshot if the cluster has more blocks than this, and if it may skip blocks. */
 const REPLAY_BLOCKS_MAX = 1_024;
+/** A few blocks can still be full. A new mirror that has written this many keys takes a snapshot for the rest. */
+const REPLAY_WRITES_MAX = 100_000;
 /** The mirror lets the process do other work after this many blocks in a row. */
 const BLOCKS_PER_TURN = 32;
 const RETRY_MS = 250;
@@ -55,6 +57,8 @@ export class Follower {
   readonly #blamed = new Set<number>();
   #stopped: Error | undefined;
   #donor: number;
+  /** How many more keys the first replay may write. */
+  #writesLeft = Infinity;
 
   constructor(options: FollowerOptions) {
     const { client, state, timers, logger } = options;
@@ -86,7 +90,17 @@ export class Follower {
       if (chain === undefined || !(await this.#step(chain))) {
         if (!(await this.#catchUp())) await this.#pause(RETRY_MS);
       } else if (blocks % BLOCKS_PER_TURN === 0) await this.#pause(0);
+      if (this.#writesLeft < 0) await this.#shortenReplay();
     }
+  }
+
+  /** A mirror that is only a checkpoint or two behind finishes its replay, and so does one that gets no snapshot. */
+  async #shortenReplay(): Promise<void> {
+    const { client, maySkipBlocks } = this.#options;
+    this.#writesLeft = Infinity;
+    const behind = (this.#feed.head ?? 0) - (this.chain?.head.header.seq ?? Infinity);
+    if (behind > 2 * client.epochs.current.cluster.parameters.checkpointInterval && maySkipBlocks())
+      await this.#catchUp();
   }
 
   stop(reason: Error): void {
@@ -164,12 +178,17 @@ export class Follower {
     });
     while (this.#feed.head === undefined && !this.#feed.lacks(1)) await this.#pause(RETRY_MS / 10);
     if (maySkip && (this.#feed.head ?? Infinity) > REPLAY_BLOCKS_MAX && (await this.#catchUp())) return;
+    this.#writesLeft = REPLAY_WRITES_MAX;
     this.#use(genesisHeader(state.root()));
   }
 
   /** `announce` runs before any waiting query sees the state. */
   #use(header: BlockHeader, announce?: () => void): void {
-    const { client, state, app, logger, onWrite, onProgress } = this.#options;
+    const { client, state, app, logger, onProgress } = this.#options;
+    const onWrite = (key: string): void => {
+      this.#writesLeft--;
+      this.#options.onWrite(key);
+    };
     this.chain = new LocalChain({ state, app, epochs: client.epochs, logger, onWrite }, header);
     announce?.();
     onProgress();
