@@ -1,6 +1,7 @@
 /** Builds the manual's example that adds an index, beside the version that it replaces. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { createTestBench } from "narses/testing";
+import { defineTable } from "narses";
 import { expect, test } from "vitest";
 import { project } from "../../packages/rules/test/project.ts";
 import { linkZod } from "../support/rules-project.ts";
@@ -40,5 +41,7 @@ test("the example that adds an index changes no result and no state until the sw
   const { bench, seen } = await start();
   expect(seen).toEqual(before.seen);
   bench.upgrade();
-  expect(bench.apply({ type: "build" })).toBe(true);
+  bench.advance(1_000);
+  const users = defineTable<{ city: string }>("user/").withIndex("city", (user) => user.city);
+  expect(users.find(bench.store, "city", { equals: "Rome", limit: 10 })).toMatchObject([{ id: "a" }]);
 });
