@@ -95,6 +95,7 @@ function setUp(options: SetUp = {}): {
     snapshots: {
       answer: async (question) => question,
       release: () => undefined,
+      forget: () => undefined,
       last: undefined,
       time: options.snapshotTime ?? createTimeShare(1, 0, () => 0),
     },

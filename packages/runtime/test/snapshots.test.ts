@@ -148,6 +148,16 @@ describe("the state served for a snapshot", () => {
     await expect(snapshots.answer(question, connect())).rejects.toMatchObject({ code: "NOT_FOUND" });
   });
 
+  test("takes the place of a client that has left without releasing its own", async () => {
+    const { snapshots } = await setUp();
+    const connect = (): ClientConnection => ({ label: "taker", send: () => true });
+    const takers = Array.from({ length: SNAPSHOT_TAKERS_MAX }, connect);
+    for (const taker of takers) await snapshots.answer({ part: "head" }, taker);
+    snapshots.forget(takers[3] ?? expect.unreachable());
+    expect(await snapshots.answer({ part: "head" }, connect())).toMatchObject({ seq: 1 });
+    await expect(snapshots.answer({ part: "head" }, connect())).rejects.toMatchObject({ code: "OVERLOADED" });
+  });
+
   test("is served to a client that asks again, because the first answer came too late", async () => {
     const { snapshots } = await setUp();
     await snapshots.answer({ part: "head" });

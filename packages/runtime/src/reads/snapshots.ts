@@ -41,6 +41,8 @@ export interface Snapshots {
   answer(question: unknown, taker?: ClientConnection): Promise<unknown>;
   /** Ends the snapshot that this connection is taking, if there is one. */
   release(taker: ClientConnection): void;
+  /** Notes that a connection has closed. Its state stays for a reconnection, until another client needs the place. */
+  forget(taker: ClientConnection): void;
   /** The last snapshot that a client reported as saved and verified. The replica cannot check that claim. */
   readonly last: SavedSnapshot | undefined;
   /** The share of time for snapshots. Whoever sends the answers charges that work to it too. */
@@ -84,6 +86,7 @@ function notHeld(seq: number): CallError {
 
 export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }: SnapshotsOptions): Snapshots {
   const held = new Set<Held>();
+  const gone = new WeakSet<ClientConnection>();
   let last: SavedSnapshot | undefined;
   const pace = new SnapshotPace(scheduler, nowMs);
 
@@ -104,6 +107,8 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
 
   async function begin(taker: ClientConnection | undefined): Promise<unknown> {
     const { checkpoint, header, checkpoints } = await provenReads.newest();
+    const abandoned = [...held].find((one) => one.taker !== undefined && gone.has(one.taker));
+    if (held.size >= SNAPSHOT_TAKERS_MAX && abandoned !== undefined) end(abandoned).catch(() => undefined);
     if (held.size >= SNAPSHOT_TAKERS_MAX) {
       const problem = `${held.size} snapshots are being taken from this replica`;
       throw new CallError("OVERLOADED", `${problem}; ask another replica, or try again in a minute`);
@@ -152,6 +157,7 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
     get last() {
       return last;
     },
+    forget: (taker) => void gone.add(taker),
     release(taker) {
       for (const one of held) if (one.taker === taker) end(one).catch(() => undefined);
     },

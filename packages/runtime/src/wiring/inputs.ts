@@ -89,6 +89,7 @@ export function createInputs(wired: Wired): Inputs {
       wired.connections.forget(connection);
       access.forget(connection);
       epochCheck.forget(connection);
+      wired.reads.snapshots.forget(connection);
     },
   };
 }
