@@ -107,9 +107,11 @@ const LIBRARY: Record<string, Reader> = {
   ],
   "client.submitMany": truthful("reply", ({ site }) => site.client.submitMany([TRUE, TRUE])),
   "client.forward": truthful("reply", async ({ site }) => site.client.forward(site.bundle(TRUE))),
-  "client.forwardForReceipt": truthful("reply", async ({ site }) =>
-    site.client.verify(await site.client.forwardForReceipt(site.bundle(TRUE))),
-  ),
+  "client.forwardForReceipt": truthful("reply", async ({ site }) => {
+    // Each bundle opens a session of the client's own key, which would evict the client's if that stayed idle.
+    await site.client.submit(TRUE);
+    return site.client.verify(await site.client.forwardForReceipt(site.bundle(TRUE)));
+  }),
   "client.change": [
     "reply",
     ({ site }) =>
