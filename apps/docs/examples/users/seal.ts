@@ -2,7 +2,7 @@
 import { Decrypter, Encrypter } from "age-encryption";
 
 export interface Place {
-  /** Who has written the row, as the rules have recorded it. */
+  /** The writer's name, which the application has stored with the row. */
   readonly writer: string;
   readonly id: string;
 }
