@@ -120,9 +120,8 @@ interface OwnOpening extends Opening {
 async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: OwnOpening): Promise<LoadedKey> {
   const { anonymous = false, throwawayKey = false, acceptsReplicaKey = false, isLasting = false } = opening;
   if ((anonymous || throwawayKey) && takesAnyKey(cluster)) {
-    // Any key would do here, so a `--key` that cannot be used must not stop the command.
-    const own = isLasting && flags.key !== undefined ? await loadClientKey(flags).catch(() => undefined) : undefined;
-    if (own !== undefined) return { key: own, isReplica: false };
+    const own = isLasting && flags.key !== undefined ? await loadReaderKey(flags) : undefined;
+    if (own?.isReplica === false) return own;
     const { generateSeed, signingKeyFromSeed } = await import("@narses/crypto");
     return { key: signingKeyFromSeed(generateSeed()), isReplica: false };
   }
