@@ -13,11 +13,11 @@ export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 export const directory = mkdtempSync(join(tmpdir(), "narses-bench-smoke-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-/** Runs the benchmark command as a user would. */
-export function bench(...args: readonly string[]): Promise<void> {
+/** Runs the benchmark command as a user would, and returns its notes of progress. */
+export function bench(...args: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
     execFile(process.execPath, ["--conditions=@narses/source", MAIN, ...args], { cwd: ROOT }, (error, _, stderr) =>
-      error === null ? resolve() : reject(new RangeError(stderr)),
+      error === null ? resolve(stderr) : reject(new RangeError(stderr)),
     );
   });
 }
@@ -33,12 +33,16 @@ export const SERVICE_PARTS = ["zookeeper", "consul", "mirrors"];
 /** Measures these parts of `bench figures` before the tests of the file, and tests that they yield these figures. */
 export function measureFigures(names: readonly string[], figures: readonly string[]): void {
   const out = join(directory, "figures");
-  beforeAll(() => bench("figures", "--tiny", "--baseline", ROOT, "--out", out, "--only", ...names), 1_800_000);
+  let progress = "";
+  beforeAll(async () => {
+    progress = await bench("figures", "--tiny", "--baseline", ROOT, "--out", out, "--only", ...names);
+  }, 1_800_000);
 
   test("figures measures every chosen part", () => {
     const { parts, length } = readFigures(join(out, "figures.json"));
     expect([length, Object.keys(parts).sort()]).toEqual(["tiny", names.toSorted()]);
-    expect(JSON.stringify(parts)).not.toMatch(/"failed"|failed under|baseline/);
+    const reasons = progress.match(/.* failed: .*/g)?.join("\n");
+    expect(JSON.stringify(parts), reasons).not.toMatch(/"failed"|failed under|baseline/);
   });
 
   test.each(figures)("figures has a value for %s", (name) => {

@@ -40,14 +40,16 @@ const SINGLE: Load = { name: "one at a time", clients: 1, inFlight: 1, rows: ["p
 const ALONE_ROWS: Load["rows"] = ["rate", "p50", "cpuUs", "mainThreadUs"];
 const ALONE = saturated("eight keys, each operation signed alone", UNBUNDLED, ALONE_ROWS);
 const USERS = CLIENTS * UNBUNDLED.inFlight;
-const OF_USERS = { clients: USERS, inFlight: 1, rows: ALONE_ROWS, turnMs: 2 * TURN_MS };
-const DIRECT: Load = { ...OF_USERS, name: `${USERS} users with their own connections` };
-const WEB: Load = {
-  ...OF_USERS,
-  name: `${USERS_PER_CLIENT * USERS} users through a gateway, ${USERS} in flight`,
-  throughGateway: true,
-};
 const BUNDLES = saturated("bundles of 100", BUNDLED, ["rate", "cpuUs", "mainThreadUs", "rssMb"]);
+
+function loadsOfUsers(users: number): readonly Load[] {
+  const ofUsers = { clients: users, inFlight: 1, rows: ALONE_ROWS, turnMs: 2 * TURN_MS };
+  const throughGateway = `${USERS_PER_CLIENT * users} users through a gateway, ${users} in flight`;
+  return [
+    { ...ofUsers, name: `${users} users with their own connections` },
+    { ...ofUsers, name: throughGateway, throughGateway: true },
+  ];
+}
 
 function systemsOf({ program, onlyRatios, baseline: checkout }: BenchOptions): { systems: Systems; notes: string[] } {
   const systems = new Map([[PBFT, (shape: Shape): Promise<Contender> => openStage(program, shape)]]);
@@ -108,9 +110,11 @@ const headlineOf = (measured: readonly Measured[], peers: readonly string[]): Ta
 export async function sideBySide(options: BenchOptions): Promise<Outcome> {
   if (options.baseline !== undefined) await prepareCheckout(options.baseline);
   const { systems, notes } = systemsOf(options);
+  // The handshakes of all users would take most of a tiny run.
+  const users = loadsOfUsers(options.tiny ? CLIENTS : USERS);
   // Lone operations come first. They take the most slots, so they warm up the code that runs once per slot.
   const measured = [
-    ...(await measure(systems, UNBUNDLED, [SINGLE, ALONE, DIRECT, WEB], options)),
+    ...(await measure(systems, UNBUNDLED, [SINGLE, ALONE, ...users], options)),
     ...(await measure(systems, BUNDLED, [BUNDLES], options)),
   ].reverse();
   const all = measured.map(({ rounds }) => rounds);
