@@ -402,8 +402,8 @@ export class ConnectedClient implements AppClient {
         return;
       case "refused":
         this.#access.onRefused(message.code);
-        // The bundle fits the limits that this client knows, so a later epoch may have lowered them.
-        if (message.code === "REQUEST_TOO_LARGE") this.#follower.suspects(from);
+        // A later epoch may have lowered the limits, or removed the key.
+        if (message.code === "REQUEST_TOO_LARGE" || message.code === "REQUEST_INVALID") this.#follower.suspects(from);
         this.#session?.onRefused(from, message.bundleDigest, message.code, message.detail);
         return;
       case "call-result":

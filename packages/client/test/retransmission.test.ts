@@ -199,7 +199,7 @@ describe("a refusal", () => {
     assert(bundle !== undefined, "nothing sent");
     cluster.refuse(0, bundle.digest, "ALREADY_EXECUTED", "ids are executed");
     cluster.refuse(0, bundle.digest, "ALREADY_EXECUTED", "ids are executed");
-    cluster.refuse(3, bundle.digest, "REQUEST_INVALID", "another reason");
+    cluster.refuse(3, bundle.digest, "SIGNATURE_INVALID", "another reason");
     await turn();
     expect(client.status()).toMatchObject({ bundlesInFlight: 1, ackLow: 0 });
     cluster.refuse(1, bundle.digest, "ALREADY_EXECUTED", "ids are executed");

@@ -243,7 +243,7 @@ export class Dispatcher {
     const flight = this.#inFlight.get(bundleDigest);
     if (flight === undefined) return;
     flight.refusals.set(from, { code: clip(code), detail: clip(detail) });
-    const final = finalRefusal(flight, this.#membership.quorums.weak);
+    const final = finalRefusal(flight, this.#membership);
     if (final === undefined) {
       // A refusal counts only once f + 1 replicas have given it.
       if (this.#parts.subscriptions !== undefined && !flight.broadcast) this.#copyToBackups(flight);

@@ -1,5 +1,7 @@
 /** Defines the state of a bundle that is sent and unanswered, and the errors with which it can end. */
 import { NarsesError, type Bundle, type ReplicaId, type View } from "@narses/core";
+import type { Membership } from "../cluster/membership.ts";
+import { isNewlyValid } from "./bundle-rules.ts";
 import type { FlightSpan } from "./flight-span.ts";
 import type { Tally } from "./tally.ts";
 import { listed } from "../support/text.ts";
@@ -57,9 +59,9 @@ export function inDoubt(session: number, detail: string, data: Readonly<Record<s
 }
 
 /**
- * The refusals that a correct replica never retracts, because they follow from the bundle's bytes or from permanent
- * state. If f + 1 replicas send the same one, the bundle will not execute from now on. All other refusals, such as
- * OVERLOADED, are worth a retry.
+ * The refusals that follow from the bundle's bytes, from permanent state or from the rules of the epoch. If f + 1
+ * replicas send the same one, the bundle will not execute from now on. All other refusals, such as OVERLOADED, are
+ * worth a retry.
  */
 const FINAL_REFUSALS: ReadonlySet<string> = new Set([
   "ALREADY_EXECUTED",
@@ -100,10 +102,13 @@ export function behindRefused({ bundle }: InFlight, { bundle: earlier }: InFligh
 }
 
 /** Returns the code of a final refusal that f + 1 replicas agree on, if there is one. */
-export function finalRefusal({ refusals }: InFlight, weak: number): string | undefined {
+export function finalRefusal({ bundle, refusals }: InFlight, membership: Membership): string | undefined {
   const counts = new Map<string, number>();
   for (const { code } of refusals.values()) counts.set(code, (counts.get(code) ?? 0) + 1);
-  return [...counts].find(([code, count]) => count >= weak && FINAL_REFUSALS.has(code))?.[0];
+  // The one correct replica among the f + 1 may be behind, while the others order the bundle.
+  const isFinal = (code: string): boolean =>
+    FINAL_REFUSALS.has(code) && !(code === "REQUEST_INVALID" && isNewlyValid(bundle, membership));
+  return [...counts].find(([code, count]) => count >= membership.quorums.weak && isFinal(code))?.[0];
 }
 
 export interface RefusalBy extends Refusal {

@@ -9,7 +9,6 @@ import {
   NarsesError,
   bytesEqual,
   primaryOf,
-  toHex,
   type Batch,
   type Checkpoint,
   type ClusterConfig,
@@ -27,6 +26,7 @@ import {
 import { verifyingKey } from "@narses/crypto";
 import { epochViolation, type SignatureKind } from "../epochs/bounds.ts";
 import { membershipOf } from "../epochs/epochs.ts";
+import { isListed } from "../submit/bundle-rules.ts";
 import { describe } from "./invalid.ts";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
 
@@ -179,7 +179,7 @@ function forgedRequest(signed: Signed<PrePrepare>, batch: Batch, membership: Mem
   requireView(view, membership);
   requireSlot(seq, "vote", membership);
   for (const bundle of batch.bundles) {
-    if (isListed(bundle, membership) && isClientSigned(bundle, membership)) continue;
+    if (isListed(bundle, membership.cluster) && isClientSigned(bundle, membership)) continue;
     return {
       accused: sender,
       offence: "forged-request",
@@ -188,9 +188,6 @@ function forgedRequest(signed: Signed<PrePrepare>, batch: Batch, membership: Mem
   }
   throw unproven("every request of the proposal is signed by its client, and may be submitted");
 }
-
-const isListed = ({ publicKey }: Batch["bundles"][number], { cluster }: Membership): boolean =>
-  cluster.clients === "open" || cluster.clientKeys.includes(toHex(publicKey));
 
 function isClientSigned(bundle: Batch["bundles"][number], { codec }: Membership): boolean {
   try {
