@@ -42,7 +42,9 @@ export function measureFigures(names: readonly string[], figures: readonly strin
     const { parts, length } = readFigures(join(out, "figures.json"));
     expect([length, Object.keys(parts).sort()]).toEqual(["tiny", names.toSorted()]);
     const reasons = progress.match(/.* failed: .*/g)?.join("\n");
-    expect(JSON.stringify(parts), reasons).not.toMatch(/"failed"|failed under|baseline/);
+    expect(JSON.stringify(parts), reasons).not.toMatch(/"failed"|failed under/);
+    // The other checkout is not published. The baseline of a fault is a run of this one.
+    expect(JSON.stringify({ ...parts, faults: undefined })).not.toContain("baseline");
   });
 
   test.each(figures)("figures has a value for %s", (name) => {
