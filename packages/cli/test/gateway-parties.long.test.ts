@@ -103,7 +103,7 @@ test("a running cluster adopts the choice, and only the members' streams go on",
   await build(rules(2, PARTY_OF));
   const warnings = await signedPlan("--app @rules --clients application");
   expect(warnings).toMatch(/clients: open → application/);
-  expect(warnings).toMatch(/can no longer submit, ask or read.*`narses serve --mirror`/s);
+  expect(warnings).toMatch(/can no longer submit, ask or read.*`narses serve` also needs --mirror/s);
   const applied = await site.run("cluster apply @plan --dir @log");
   expect(applied).toEqual({ exit: 0, text: expect.stringMatching(/partyOf would lock out the key that applies it/) });
   expect(applied.text).not.toMatch(/not in epoch 1 yet|may not have begun/);
