@@ -155,7 +155,8 @@ describe("shares cost nothing", () => {
     ["eight busy clients beside a person", [{ clients: 8, job: { units: 10_000 } }, PERSON], 20],
     ["a heavy client beside a person", [heavy(1), PERSON], 30],
     ["twelve heavy keys beside a person", [heavy(12), PERSON], 40],
-    ["an import beside a person", [{ clients: 1, inFlight: 1_024, job: { units: 400 } }, PERSON], 12],
+    // The run spans several terms, so that one rotation more or less does not decide the ratio.
+    ["an import beside a person", [{ clients: 1, inFlight: 1_024, job: { units: 400 } }, PERSON], 36],
     ["four imports", [{ clients: 4, inFlight: 512, job: { units: 200 } }], 5],
     ["a crowd of light clients", [{ clients: 64 }], 1],
   ] as const)("to %s", async (_who, load, seconds) => {
