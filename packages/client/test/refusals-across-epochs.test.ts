@@ -4,6 +4,7 @@ import { assert, epoch, requestId, toHex, type ClusterConfig } from "@narses/cor
 import { encodePayload } from "@narses/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { linkOf } from "../../execution/test/support/links.ts";
+import type { AppClient } from "../src/app-client.ts";
 import { Epochs } from "../src/epochs/epochs.ts";
 import { clusterConfig, keyOf, type FakeClusterOptions } from "./support/fake-cluster.ts";
 import { isSettled, open, rejectionOf } from "./support/open.ts";
@@ -39,7 +40,8 @@ async function refused(known: readonly FakeClusterOptions[], claimsTurn = false)
     claimsTurn,
     operations: [{ kind: "apply", payload: encodePayload("x") }],
   });
-  const outcome = client.forward(bytes).then(([first]) => first?.status === "rejected" && Promise.reject(first.reason));
+  const forwarded = (client as AppClient).forward(bytes);
+  const outcome = forwarded.then(([first]) => first?.status === "rejected" && Promise.reject(first.reason));
   const refuse = async (): Promise<void> => {
     await turn();
     for (const replica of [2, 3]) cluster.refuse(replica, digest, "REQUEST_INVALID", "not in my epoch");
