@@ -19,18 +19,30 @@ test("a key that cannot be loaded stops the start, although any key would do", a
   await expect(bank.serve("--key", bank.path("missing.key"))).rejects.toThrow(/missing\.key.*KEY_INVALID/);
 });
 
-test("a gateway with a member's key keeps serving when a plan closes the ledger", async () => {
+test("a gateway with a member's or a replica's key keeps serving when a plan closes the ledger", async () => {
   const token = "r".repeat(24);
   const tokens = bank.file("gateway.tokens", `reader ${token}\n`);
   chmodSync(tokens, 0o600);
   const [dir, key, plan] = [bank.path("bank"), bank.path("bank/admin.key"), bank.path("close.json")];
-  const url = await bank.serve("--key", key, "--tokens", tokens);
+  const urls = [
+    await bank.serve("--key", key, "--tokens", tokens),
+    await bank.serve(
+      "--key",
+      bank.path("bank/replica-3/replica.key"),
+      "--tokens",
+      tokens,
+      "--state",
+      bank.path("state"),
+    ),
+  ];
 
   await ok("cluster", "plan", plan, "--clients", "application", "--dir", dir);
   for (const id of [0, 1, 2])
     await ok("cluster", "approve", plan, "--home", bank.path(`bank/replica-${id}`), "--client-key", key);
   await ok("account", "create", "late", "--dir", dir);
 
-  const answer = await fetch(`${url}/api/v1/accounts/late`, { headers: { authorization: `Bearer ${token}` } });
-  expect(answer.status, await answer.text()).toBe(200);
+  for (const url of urls) {
+    const answer = await fetch(`${url}/api/v1/accounts/late`, { headers: { authorization: `Bearer ${token}` } });
+    expect(answer.status, await answer.text()).toBe(200);
+  }
 });

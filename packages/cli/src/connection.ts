@@ -119,9 +119,8 @@ interface OwnOpening extends Opening {
 
 async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: OwnOpening): Promise<LoadedKey> {
   const { anonymous = false, throwawayKey = false, acceptsReplicaKey = false, isLasting = false } = opening;
-  if ((anonymous || throwawayKey) && takesAnyKey(cluster)) {
-    const own = isLasting && flags.key !== undefined ? await loadReaderKey(flags) : undefined;
-    if (own?.isReplica === false) return own;
+  const keepsGivenKey = isLasting && flags.key !== undefined;
+  if ((anonymous || throwawayKey) && takesAnyKey(cluster) && !keepsGivenKey) {
     const { generateSeed, signingKeyFromSeed } = await import("@narses/crypto");
     return { key: signingKeyFromSeed(generateSeed()), isReplica: false };
   }
