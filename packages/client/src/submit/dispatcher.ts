@@ -268,6 +268,7 @@ export class Dispatcher {
     for (const flight of this.flights) {
       flight.tally = createTally();
       flight.refusals.clear();
+      flight.isNewlyValid = undefined;
       if (fitsOneBundle(flight.bundle.operations, cluster.parameters)) {
         this.#retransmit(flight);
         continue;

@@ -19,6 +19,8 @@ export interface InFlight {
   tally: Tally;
   /** The last refusal from each replica. A timeout error reports them. */
   readonly refusals: Map<ReplicaId, Refusal>;
+  /** The answer of `isNewlyValid` in this epoch. It is kept, because a liar could otherwise repeat the search. */
+  isNewlyValid?: boolean | undefined;
   readonly sentAtMs: number;
   /** The view that the client presumed when it sent the bundle. */
   readonly view: View;
@@ -59,16 +61,11 @@ export function inDoubt(session: number, detail: string, data: Readonly<Record<s
 }
 
 /**
- * The refusals that follow from the bundle's bytes, from permanent state or from the rules of the epoch. If f + 1
- * replicas send the same one, the bundle will not execute from now on. All other refusals, such as OVERLOADED, are
- * worth a retry.
+ * The refusals that follow from the bundle's bytes or from permanent state. If f + 1 replicas send the same one, the
+ * bundle will not execute from now on. REQUEST_INVALID also depends on the epoch. All other refusals, such as
+ * OVERLOADED, are worth a retry.
  */
-const FINAL_REFUSALS: ReadonlySet<string> = new Set([
-  "ALREADY_EXECUTED",
-  EVICTED,
-  "SIGNATURE_INVALID",
-  "REQUEST_INVALID",
-]);
+const FINAL_REFUSALS: ReadonlySet<string> = new Set(["ALREADY_EXECUTED", EVICTED, "SIGNATURE_INVALID"]);
 
 /**
  * The result and refusal codes that leave a bundle's request ids permanently unused. The FIFO bundles that follow it
@@ -102,12 +99,14 @@ export function behindRefused({ bundle }: InFlight, { bundle: earlier }: InFligh
 }
 
 /** Returns the code of a final refusal that f + 1 replicas agree on, if there is one. */
-export function finalRefusal({ bundle, refusals }: InFlight, membership: Membership): string | undefined {
+export function finalRefusal(flight: InFlight, membership: Membership): string | undefined {
   const counts = new Map<string, number>();
-  for (const { code } of refusals.values()) counts.set(code, (counts.get(code) ?? 0) + 1);
+  for (const { code } of flight.refusals.values()) counts.set(code, (counts.get(code) ?? 0) + 1);
   // The one correct replica among the f + 1 may be behind, while the others order the bundle.
   const isFinal = (code: string): boolean =>
-    FINAL_REFUSALS.has(code) && !(code === "REQUEST_INVALID" && isNewlyValid(bundle, membership));
+    code === "REQUEST_INVALID"
+      ? !(flight.isNewlyValid ??= isNewlyValid(flight.bundle, membership))
+      : FINAL_REFUSALS.has(code);
   return [...counts].find(([code, count]) => count >= membership.quorums.weak && isFinal(code))?.[0];
 }
 

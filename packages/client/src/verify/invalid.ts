@@ -2,6 +2,7 @@
 import { NarsesError, toHex, type Bundle, type Rejection } from "@narses/core";
 import { verifyingKey } from "@narses/crypto";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
+import { isListed } from "../submit/bundle-rules.ts";
 
 /** The check that failed. A RECEIPT_INVALID error reports it in `data.check`. */
 export type FailedCheck =
@@ -56,7 +57,7 @@ export function invalid(
 export function checkClientSignature(subject: string, membership: Membership, bundle: Bundle): void {
   const { cluster, codec } = membership;
   const publicKey = toHex(bundle.publicKey);
-  if (cluster.clients === "listed" && !cluster.clientKeys.includes(publicKey)) {
+  if (!isListed(bundle, cluster)) {
     throw invalid(subject, "client-listed", `client key ${publicKey} is not among the cluster's clientKeys`, {
       publicKey,
     });
