@@ -110,7 +110,7 @@ const headlineOf = (measured: readonly Measured[], peers: readonly string[]): Ta
 export async function sideBySide(options: BenchOptions): Promise<Outcome> {
   if (options.baseline !== undefined) await prepareCheckout(options.baseline);
   const { systems, notes } = systemsOf(options);
-  // The handshakes of all users would take most of a tiny run.
+  // A tiny run only shows that each load works, so a few users are enough.
   const users = loadsOfUsers(options.tiny ? CLIENTS : USERS);
   // Lone operations come first. They take the most slots, so they warm up the code that runs once per slot.
   const measured = [
