@@ -8,7 +8,8 @@
  */
 import { createHook } from "node:async_hooks";
 import process from "node:process";
-import { promiseHooks } from "node:v8";
+// Deno lacks `promiseHooks`, so a named import would stop a client that runs there.
+import v8 from "node:v8";
 import { isCalledByNode } from "./caller.ts";
 import { withLogging } from "./logging.ts";
 import { listening } from "./sealed-calls.ts";
@@ -130,7 +131,7 @@ export function observed<T>(
     trip: (api: string, why: string) => void (trap.armed && outside(() => forbids(api, why))),
   };
   const outside: Outside = (framework) => disarmed(trap, framework);
-  const undo = [promiseHooks.onInit(() => trap.trip(A_PROMISE, LATER)) as () => void];
+  const undo = [v8.promiseHooks.onInit(() => trap.trip(A_PROMISE, LATER)) as () => void];
   try {
     if (isThorough) setLaterTraps(trap, noteVersion, STACK_WATCHED, undo, true);
     trap.armed = true;
