@@ -138,7 +138,7 @@ const EDITS: Readonly<Record<string, readonly ChosenMutant[]>> = {
   ],
   U5: [bundle("ridFirst > ridFirstMax(count)")],
   U6: [bundle("plain < 1 || plain > KINDS.length"), ANY_KIND],
-  U7: [shared('cluster.clients === "listed"')],
+  U7: [shared("!isListed(bundle, cluster)")],
   U8: [shared("isSignedBy(codec, key, bundle.bytes)", "true")],
 
   T1: [editIn("wire/src/stored/block")("c.parameters.bundleOperationsMax", "Infinity")],
