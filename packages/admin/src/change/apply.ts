@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { configDigestOf, type AppClient, type Submitted } from "@narses/client";
 import { AdminError, toHex, type ErrorCode, type NarsesError } from "@narses/core";
 import { bringsReplica, noticesOf, noticeLines } from "../cluster/notices.ts";
-import { reportsOf } from "../cluster/replica-report.ts";
+import { reportsOf, type ReplicaReport } from "../cluster/replica-report.ts";
 import { taskOf, type ChangeOptions, type Task } from "../options.ts";
 import { refuseExpired } from "./expiry.ts";
 import { withFate } from "./fate.ts";
@@ -15,7 +15,7 @@ import { requireOwnPredecessor } from "./own-step.ts";
 import { checkPlan, nameOf, type Plan, type PlanStep } from "./plan-file.ts";
 import { approvalsOf, newAdminsText } from "./plan-text.ts";
 import { runPreflight } from "./preflight.ts";
-import { checkQuorum, quorumText, requireQuorum, requireReplicas } from "./quorum-check.ts";
+import { checkQuorum, isStarting, quorumText, requireQuorum, requireReplicas } from "./quorum-check.ts";
 import { requireRoom, shortagesOf } from "./room-check.ts";
 
 const BEGUN_POLL_MS = 50;
@@ -66,6 +66,19 @@ function checkOffline(step: OpenStep, { epochs, publicKey }: AppClient): void {
   refuseLockOut(current, step.next, toHex(publicKey));
 }
 
+async function reportsOnceStarted(
+  { current, next }: OpenStep,
+  { client, signal, timeoutMs, report }: Job,
+  without: readonly number[],
+): Promise<readonly ReplicaReport[]> {
+  for (const untilMs = Date.now() + timeoutMs; ; await delay(RETRY_MS)) {
+    signal.throwIfAborted();
+    const reports = await reportsOf(client, signal);
+    if (Date.now() > untilMs || !isStarting(checkQuorum(reports, current, next, without), reports)) return reports;
+    report("working", "waiting until the replicas that have just started vote");
+  }
+}
+
 /** Returns the replicas that vote now and stay in the next epoch, and the findings for the operator. */
 async function check(step: OpenStep, job: Job): Promise<{ members: readonly number[]; text: string }> {
   const { client, plan, without: named = [] } = job;
@@ -74,7 +87,7 @@ async function check(step: OpenStep, job: Job): Promise<{ members: readonly numb
   const planned = client.epochs.of(plan[0].next.epoch - 1)?.cluster ?? current;
   requireReplicas("without", named, planned.replicas);
   const without = named.filter((id) => planned.replicas[id]?.publicKey === current.replicas[id]?.publicKey);
-  const reports = await reportsOf(client, job.signal);
+  const reports = await reportsOnceStarted(step, job, without);
   const counted = reports.filter(({ replica }) => !without.includes(replica));
   refuseOldPrograms(counted, step);
   const history = job.handOver.observe(reports);

@@ -46,6 +46,15 @@ export function checkQuorum(
   };
 }
 
+/**
+ * Returns whether only replicas that have just started keep the quorum from being reached. Such a replica votes as soon
+ * as its peers have answered.
+ */
+export function isStarting({ staying, needed }: QuorumCheck, reports: readonly ReplicaReport[]): boolean {
+  const starting = reports.filter(({ status }) => status?.silence?.cause === "recalling");
+  return staying.length < needed && staying.length + starting.length >= needed;
+}
+
 const list = (replicas: readonly number[]): string =>
   `replica${replicas.length === 1 ? "" : "s"} ${replicas.join(", ")}`;
 
