@@ -34,12 +34,10 @@ test("a key reads a new ledger only while it has a role, and the gateway works w
 
   const gateway = await bank.serve();
   const statusOf = async (path: string, headers = {}) => (await fetch(gateway + path, { headers })).status;
-  for (const path of ["/api/v1/accounts/alice", "/api/v1/transfers", "/api/v1/feed"]) {
+  for (const path of ["/api/v1/accounts/alice", "/api/v1/transfers", "/api/v1/feed", "/events?limit=1"]) {
     expect(await statusOf(path), path).toBe(401);
     await expect.poll(() => statusOf(path, bank.ownToken()), SOON).toBe(200);
   }
-  // This route would have to judge each caller's key, which a gateway without a mirror cannot do.
-  expect(await statusOf("/events?limit=1")).toBe(503);
 }, 180_000);
 
 test("an existing ledger restricts reading by a reconfiguration, also for commands with its first cluster file", async () => {

@@ -72,14 +72,14 @@ export async function startGateway(connection: Connection, options: GatewayOptio
   const { site, extend } = options;
   const { history, close } = await openHistory(connection.epochs.clusterId, options);
   const source = new Source(connection, { ...options, history });
-  const gateway = await startWith({
+  const common: CommonOptions = {
     ...options,
     isOwnPage,
     connection: () => connection,
     rate: RATE,
     bodyBytesMax: BODY_BYTES_MAX,
     refusalStatus: REFUSED,
-    routesShareOwnKey: true,
+    trustsTokens: true,
     routes(guard) {
       const app = createApi(source, guard);
       addSite(app, site);
@@ -91,7 +91,8 @@ export async function startGateway(connection: Connection, options: GatewayOptio
       };
       return { fetch, openApi: () => describeApi(app) };
     },
-  }).catch(async (error: unknown) => {
+  };
+  const gateway = await startWith(common).catch(async (error: unknown) => {
     await source.close().finally(close);
     throw error;
   });

@@ -25,11 +25,30 @@ export class Attempt {
   readonly #gateways: Gateways;
   readonly #ending = new AbortController();
   readonly #deadline: Deadline;
+  readonly #mayProve: boolean;
+  #hasProved = false;
   hasMetSilence = false;
 
-  constructor(gateways: Gateways, signal: AbortSignal) {
+  /** The ledger's gateway cannot judge a key, and refuses its proof. A second attempt then sends the token. */
+  static async withProofOrToken<T>(
+    gateways: Gateways,
+    signal: AbortSignal,
+    run: (attempt: Attempt) => Promise<T>,
+  ): Promise<T> {
+    const first = new Attempt(gateways, signal);
+    try {
+      return await run(first);
+    } catch (error) {
+      const wantsToken = error instanceof NarsesError && error.data["code"] === "TOKEN_NEEDED";
+      if (!wantsToken || !first.#hasProved || gateways.token === undefined) throw error;
+      return run(new Attempt(gateways, signal, { mayProve: false }));
+    }
+  }
+
+  constructor(gateways: Gateways, signal: AbortSignal, { mayProve = true }: { readonly mayProve?: boolean } = {}) {
     this.url = gateways.url;
     this.#gateways = gateways;
+    this.#mayProve = mayProve;
     this.#deadline = deadline(Infinity, [signal, this.#ending.signal]);
   }
 
@@ -41,10 +60,12 @@ export class Attempt {
   /** Events and receipts have no signed body, so a proof of the key may take the token's place. */
   async tokenFor(path: string): Promise<string | undefined> {
     const gateways = this.#gateways;
-    if (!/^\/(events|receipts)/.test(path)) return gateways.token;
+    if (!this.#mayProve || !/^\/(events|receipts)/.test(path)) return gateways.token;
     const isStale = gateways.wasAskedForKey;
     gateways.wasAskedForKey = false;
-    return (await gateways.prove?.(this.signal, isStale)) ?? gateways.token;
+    const proof = await gateways.prove?.(this.signal, isStale);
+    this.#hasProved = proof !== undefined;
+    return proof ?? gateways.token;
   }
 
   /** Moves on to the next gateway, and returns the error to throw. */

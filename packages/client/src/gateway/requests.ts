@@ -71,20 +71,21 @@ export async function respond(attempt: Attempt, path: string, body: unknown, pat
 }
 
 /** @throws NarsesError NOT_CONNECTED for a failure that may pass, and CALL_FAILED if the gateway refuses. */
-export async function request(
+export function request(
   gateways: Gateways,
   path: string,
   { body, signal, field, patienceMs }: Sending & { readonly patienceMs: number },
 ): Promise<Answer> {
-  const attempt = new Attempt(gateways, signal);
-  try {
-    const text = await textOf(attempt, await respond(attempt, path, body, patienceMs));
-    const value = parsed(text);
-    if (typeof value === "object" && value !== null && field in value) return { text, value };
-    throw attempt.lost(`sent an answer to ${path} that is cut off, or is a proxy's page`);
-  } finally {
-    attempt.end();
-  }
+  return Attempt.withProofOrToken(gateways, signal, async (attempt) => {
+    try {
+      const text = await textOf(attempt, await respond(attempt, path, body, patienceMs));
+      const value = parsed(text);
+      if (typeof value === "object" && value !== null && field in value) return { text, value };
+      throw attempt.lost(`sent an answer to ${path} that is cut off, or is a proxy's page`);
+    } finally {
+      attempt.end();
+    }
+  });
 }
 
 /** Tries each gateway once. */

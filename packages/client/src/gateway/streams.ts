@@ -105,21 +105,19 @@ export class Streams {
     }
   }
 
-  async #attempt<T extends Stream | undefined>(
-    signal: AbortSignal,
-    open: (attempt: Attempt) => Promise<T>,
-  ): Promise<T> {
-    const attempt = new Attempt(this.#gateways, signal);
-    let stream: T | undefined;
-    try {
-      return (stream = await open(attempt));
-    } catch (error) {
-      // HTTP fails too, so the gateway itself may have been the reason why no WebSocket opened.
-      if (isTransient(error)) this.#withoutSocket.delete(attempt.url);
-      throw error;
-    } finally {
-      if (stream === undefined) attempt.end();
-    }
+  #attempt<T extends Stream | undefined>(signal: AbortSignal, open: (attempt: Attempt) => Promise<T>): Promise<T> {
+    return Attempt.withProofOrToken(this.#gateways, signal, async (attempt) => {
+      let stream: T | undefined;
+      try {
+        return (stream = await open(attempt));
+      } catch (error) {
+        // HTTP fails too, so the gateway itself may have been the reason why no WebSocket opened.
+        if (isTransient(error)) this.#withoutSocket.delete(attempt.url);
+        throw error;
+      } finally {
+        if (stream === undefined) attempt.end();
+      }
+    });
   }
 
   async #overSocket(attempt: Attempt, path: string, body: unknown): Promise<Stream | undefined> {

@@ -100,11 +100,12 @@ async function outlastingUpload(response: Response, { incoming, outgoing }: Http
   return RESPONSE_ALREADY_SENT;
 }
 
-/** In a cluster that admits by party, only a program's own routes can serve without a mirror. */
+/** In a cluster that admits by party, a gateway needs a mirror, unless its program relies on tokens. */
 async function whyNotServing(options: MirrorGatewayOptions): Promise<string | undefined> {
-  const { ownMirror, routesShareOwnKey = false } = options;
+  const { ownMirror, routesShareOwnKey = false, trustsTokens = false } = options;
   const connection = await options.connection();
-  const needsMirror = connection.epochs.current.cluster.parameters.admitsByParty === true && !routesShareOwnKey;
+  const { admitsByParty = false } = connection.epochs.current.cluster.parameters;
+  const needsMirror = admitsByParty && !routesShareOwnKey && !trustsTokens;
   const hasMirror = ownMirror?.admit !== undefined && ownMirror.isOpen?.() !== false;
   if (needsMirror && !hasMirror)
     return "this cluster admits by party, and the gateway has no open mirror to check the keys";

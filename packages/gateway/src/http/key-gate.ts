@@ -1,8 +1,8 @@
 /**
  * Keeps a gateway from showing a caller more than the replicas would. If the cluster admits by party, every request for
- * data must name a key, by a signature or by a token, and the gateway's mirror judges that key. In any other cluster, a
- * token is enough, and a stranger gets what the cluster gives to its key or to anybody. A plan can change all that while
- * the gateway runs, so each request and each write looks again.
+ * data must name a key, by a signature or by a token, and the gateway's mirror judges that key. In any other cluster,
+ * and with `trustsTokens`, a token is enough, and a stranger gets what the cluster gives to its key or to anybody. A
+ * plan can change all that while the gateway runs, so each request and each write looks again.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { isKeyProof, type KeyCheck } from "@narses/client";
@@ -56,19 +56,29 @@ export class KeyGate {
   readonly forFurtherRoutes: GatewayGuard = {
     allow: (asked, role, cost) => {
       this.#guard.allow(asked, role, cost);
-      if (this.#isByParty && this.#options.routesShareOwnKey !== true) throw mirrorNeeded();
+      if (this.#judgesByParty && this.#options.routesShareOwnKey !== true) throw mirrorNeeded();
       if (this.#keepsOut(asked, strangersMaySubmit)) throw strangerRefused();
     },
   };
 
-  /** Returns whether the cluster admits by party, without waiting for a connection that is not open. */
+  /** Returns whether the gateway judges keys by party, without waiting for a connection that is not open. */
   async glance(): Promise<boolean> {
     await Promise.race([this.#look(), nextTurn()]);
-    return this.#isByParty;
+    return this.#judgesByParty;
   }
 
-  /** Allows a request that shows no data, or whose body is signed. Among parties it needs no token. */
-  async allowPublic(asked: Asked, role: TokenRole, cost: number): Promise<void> {
+  /** Allows a request that shows no data. Among parties it needs no token. */
+  async allowPublic(asked: Asked): Promise<void> {
+    try {
+      await this.allowSigned(asked, "reader", 1);
+    } catch (error) {
+      const lacksToken = error instanceof HttpError && error.code === "TOKEN_NEEDED";
+      if (!lacksToken || this.#cluster?.parameters.admitsByParty !== true) throw error;
+    }
+  }
+
+  /** Allows a request whose body is signed. It needs no token if the gateway judges its key by party. */
+  async allowSigned(asked: Asked, role: TokenRole, cost: number): Promise<void> {
     this.#guard.admit(asked, cost);
     try {
       this.#guard.allow(asked, role, 0);
@@ -98,7 +108,7 @@ export class KeyGate {
     const mayAsk = this.#mayShow(asked, keyOf);
     const mayShow: MayShow = async (seq) => {
       await this.#look();
-      if (!this.#isByParty && this.#keepsOut(asked, strangersMaySubmit)) throw strangerRefused();
+      if (!this.#judgesByParty && this.#keepsOut(asked, strangersMaySubmit)) throw strangerRefused();
       await mayAsk(seq);
     };
     await mayShow(0);
@@ -137,7 +147,7 @@ export class KeyGate {
     const mayShowAny = this.#mayShow(asked, keyOf, { isReading: true });
     await mayShowOwn(Infinity);
     return async (seq, signerOf) => {
-      const signer = this.#isByParty ? await signerOf?.() : undefined;
+      const signer = this.#judgesByParty ? await signerOf?.() : undefined;
       const isOwn = signer !== undefined && bytesEqual(signer, await keyOf());
       await (isOwn ? mayShowOwn(seq) : mayShowAny(seq));
     };
@@ -150,7 +160,7 @@ export class KeyGate {
     this.#guard.admit(asked, cost);
     const hasProof = ticketIn(raw) === undefined && isKeyProof(token);
     if (hasProof) await this.#look();
-    const isSigned = hasProof && (this.#isByParty || this.#guard.isStranger(asked));
+    const isSigned = hasProof && (this.#judgesByParty || this.#guard.isStranger(asked));
     try {
       if (!isSigned) this.#guard.checkReader(asked);
     } catch (error) {
@@ -161,8 +171,8 @@ export class KeyGate {
     );
   }
 
-  get #isByParty(): boolean {
-    return this.#cluster?.parameters.admitsByParty === true;
+  get #judgesByParty(): boolean {
+    return this.#cluster?.parameters.admitsByParty === true && this.#options.trustsTokens !== true;
   }
 
   /** Returns whether the caller is a stranger, and the cluster denies strangers what `strangersMay` asks about. */
@@ -171,7 +181,7 @@ export class KeyGate {
   }
 
   #needsKey(asked: Asked): boolean {
-    return this.#isByParty || this.#keepsOut(asked, strangersMayRead);
+    return this.#judgesByParty || this.#keepsOut(asked, strangersMayRead);
   }
 
   async #look(): Promise<void> {
@@ -193,7 +203,7 @@ export class KeyGate {
   }
 
   async #keyOfToken(asked: Asked, token: string = ""): Promise<Uint8Array> {
-    if (!this.#isByParty) throw strangerRefused(token === "" ? "KEY_NEEDED" : "TOKEN_NEEDED");
+    if (!this.#judgesByParty) throw strangerRefused(token === "" ? "KEY_NEEDED" : "TOKEN_NEEDED");
     const { ownMirror } = this.#options;
     if (ownMirror === undefined) throw mirrorNeeded();
     const key = this.#guard.isStranger(asked) ? undefined : await ownMirror.callerOf(token);
@@ -204,7 +214,7 @@ export class KeyGate {
   async #admit(key: Uint8Array, check: KeyCheck): Promise<void> {
     if (this.#cluster?.reads === "listed") return requireListedReader(this.#cluster, key);
     const admit = this.#options.ownMirror?.admit;
-    if (admit === undefined) throw this.#isByParty ? mirrorNeeded() : strangerRefused();
+    if (admit === undefined) throw this.#judgesByParty ? mirrorNeeded() : strangerRefused();
     await admit(key, check).catch((error: unknown) => {
       const isDenied = error instanceof NarsesError && (error.code === "ACCESS_DENIED" || error.code === "READ_DENIED");
       throw isDenied ? new HttpError(403, error.code, error.message, "key") : error;

@@ -83,7 +83,7 @@ export class LiveStreams {
   /** Throws only before its first write. */
   async serve(asked: Asked, read: () => Promise<Uint8Array>, outlet: Outlet, source?: ChangeSource): Promise<void> {
     const { guard, gate, connection } = this.#parts;
-    await gate.allowPublic(asked, "reader", ORDERED_COST);
+    await gate.allowSigned(asked, "reader", ORDERED_COST);
     const bytes = await read();
     // Such a body cannot be a signed one, so the token alone decides whether it is worth parsing.
     if (!hasFewValues(bytes)) await gate.allowToken(asked, "reader", 0);
@@ -134,7 +134,7 @@ export class LiveStreams {
   ): Promise<Allowed> {
     const { gate, mirror, connection } = this.#parts;
     if (body.signed !== undefined) {
-      await gate.allowPublic(asked, "writer", 0);
+      await gate.allowSigned(asked, "writer", 0);
       const request = verifiedRequest(body, (await connection()).epochs.clusterId);
       await gate.allowSigner(asked, () => request.publicKey);
       return { request, mayShow: gate.mayAnswer(asked, request.publicKey) };

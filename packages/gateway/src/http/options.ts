@@ -139,6 +139,11 @@ export interface MirrorGatewayOptions extends GatewayOptions {
   readonly ownMirror?: GatewayMirror | undefined;
   /** A gateway without `tokens` does not take the holders of these for strangers. Their roles do not count. */
   readonly ownTokens?: Tokens | undefined;
+  /**
+   * Lets a token do among parties what it does in any other closed cluster, so that no mirror is needed. That suits the
+   * ledger's gateway, whose own routes show everything to the same callers.
+   */
+  readonly trustsTokens?: boolean;
   /** Shows `/inspect` to every caller. That suits `narses dev`, whose keys anybody can compute. */
   readonly inspectsOpenly?: boolean;
 }

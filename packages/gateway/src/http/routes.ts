@@ -74,7 +74,7 @@ export function addRoutes(app: Hono, { options, guard, gate, forwards, streams }
   const { connection, signer, status } = options;
   if (signer !== undefined) addSigningRoutes(app, { guard, gate }, signer, options);
   app.post("/forward", async (context) => {
-    await gate.allowPublic(context, "writer", ORDERED_COST);
+    await gate.allowSigned(context, "writer", ORDERED_COST);
     const body = await readBody(context.req.raw);
     if (!hasFewValues(body))
       throw invalidRequest("the body must have only the fields bundle, epoch and oneReceipt", "bundle");
@@ -99,11 +99,11 @@ export function addRoutes(app: Hono, { options, guard, gate, forwards, streams }
     );
   });
   app.get("/cluster", async (context) => {
-    await gate.allowPublic(context, "reader", 1);
+    await gate.allowPublic(context);
     return jsonResponse((await connection()).epochs.file);
   });
   app.get("/status", async (context) => {
-    await gate.allowPublic(context, "reader", 1);
+    await gate.allowPublic(context);
     return jsonResponse(await (status?.() ?? statusOf(await connection())));
   });
 }

@@ -63,7 +63,7 @@ export class SocketBundles {
       this.#last = { token, asked, caller: guard.callerOf(asked) };
     }
     const { asked, caller } = this.#last;
-    await gate.allowPublic(asked, "writer", ORDERED_COST);
+    await gate.allowSigned(asked, "writer", ORDERED_COST);
     // The bundle is a view of whatever the socket has read with it.
     return forwards.run({ asked, caller, bundle: new Uint8Array(bundle), epoch }, async (connection, ...rest) =>
       encodeReceipt(await forwardForReceipt(connection, ...rest), connection.epochs.file),
