@@ -40,3 +40,9 @@ test("a relative address has the host of the page", async () => {
   vi.stubGlobal("location", new URL("https://shop.example/"));
   await expect(connectGateway({ url: "/gateway", clusterId, key })).rejects.toMatchObject({ code: "CONFIG_INVALID" });
 });
+
+test.each(["payer.key", undefined])("the key %s is refused before any request, with the remedy", async (wrong) => {
+  const options = { url: "http://127.0.0.1:7070", cluster, key: wrong as never };
+  await expect(connectGateway(options)).rejects.toThrow(/`key` must be a signing key, such as signingKeyFromSeed/);
+  expect(fetched).not.toHaveBeenCalled();
+});

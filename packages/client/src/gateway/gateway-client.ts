@@ -206,6 +206,10 @@ export async function connectGateway<
 > {
   if (options.cluster !== undefined && !Array.isArray(options.cluster.replicas))
     throw new TypeError("connectGateway: `cluster` must be the result of parseClusterFile or loadCluster");
+  if (!(options.key?.publicKey instanceof Uint8Array))
+    throw new TypeError(
+      "connectGateway: `key` must be a signing key, such as signingKeyFromSeed returns, and not a path",
+    );
   const trusted = options.cluster && new Epochs(options.cluster);
   const clusterId = options.clusterId ?? trusted?.clusterId;
   if (clusterId === undefined || clusterId !== (trusted?.clusterId ?? clusterId)) {
