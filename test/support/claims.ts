@@ -4,7 +4,7 @@ import { toHex } from "@narses/core";
 import { namedTestKey } from "@narses/crypto";
 import { connect, loadRules, type AppClient } from "narses";
 import { LogSite } from "../../packages/cli/test/gateway-site.ts";
-import { until } from "./wait.ts";
+import { PATIENCE_MS, until } from "./wait.ts";
 
 export const hexOf = (name: string): string => toHex(namedTestKey(name).publicKey);
 /** It would colour a terminal, turn its text around, and run in a page. */
@@ -57,8 +57,9 @@ export class ClaimsSite extends LogSite {
     for (const id of [0, 1, 2, 3]) this.configure(`log/replica-${id}`, settings);
     await this.restart();
     const cluster = this.path("log/cluster.json");
-    this.alice = await connect({ cluster, key: namedTestKey("alice") });
-    this.bob = await connect({ cluster, key: namedTestKey("bob") });
+    const timeouts = { connectMs: PATIENCE_MS, operationMs: PATIENCE_MS };
+    this.alice = await connect({ cluster, key: namedTestKey("alice"), timeouts });
+    this.bob = await connect({ cluster, key: namedTestKey("bob"), timeouts });
   }
 
   /** Returns the last block, once every replica has executed it. */

@@ -275,16 +275,18 @@ describe("a client that signs by itself", () => {
 
 test("messages that no single block has room for all execute once, with idempotency keys and with own keys", async () => {
   const cluster = await loadCluster(site.path("log/cluster.json"));
+  const patient = await site.serve(`--state @patient --timeout ${PATIENCE_MS / 1_000}`);
   const keys = ["alice", "bob", "carol", "dave"];
   const clients = await Promise.all(
-    keys.map((name) => connectGateway({ url: gateway.url, cluster, key: namedTestKey(name) })),
+    keys.map((name) => connectGateway({ url: patient.url, cluster, key: namedTestKey(name) })),
   );
   const message = Array.from({ length: 170_000 }, () => []);
   const before = await count();
   const done = await Promise.all([
-    ...keys.map((name) => submit(message, `expensive-${name}`)),
+    ...keys.map((name) => submit(message, `expensive-${name}`, patient)),
     ...clients.map((client) => client.submit(message, { timeoutMs: PATIENCE_MS })),
   ]);
+  expect(done.filter((each) => "error" in each)).toEqual([]);
   expect(new Set(done.map(({ seq }) => seq)).size).toBe(8);
   expect(await count()).toBe(before + 8);
 });
