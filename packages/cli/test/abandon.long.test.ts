@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { abandonmentOf, signChange } from "@narses/client";
+import { abandonmentOf, signChange, type AppClient, type ClusterChange } from "@narses/client";
 import { toHex, type StateMachine } from "@narses/core";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { startReplica } from "@narses/host";
@@ -202,11 +202,24 @@ test("an endless operation is named although the replica replays a slow block be
   await site.createCluster({ replicas: 1 }, LIMIT);
   await submitMany("slow", "slow", "slow", "slow");
   const results = submitMany("spin");
-  await allStuck(/^operation 0 of bundle 0 in block 2 /);
+  // The slow bundle is in block 1. After the restart, it may be ordered again in block 2.
+  await allStuck(/^operation 0 of bundle 0 in block [23] /);
   await planAndSign("stuck.json", 1);
   await site.ok("cluster abandon apply @stuck.json --dir @old");
   expect(await results).toEqual(["ABANDONED"]);
 });
+
+/** The numbers of these blocks vary, because a primary that has restarted may order a retransmitted bundle again. */
+const changesUpTo = (last: number): Promise<string[]> =>
+  withConnection({ dir: site.path("old"), timeout: 120 }, {}, async ({ client }) => {
+    const texts = new Set<string>();
+    for await (const { seq, operations } of (client as AppClient).blocks({ from: 1 })) {
+      for (const { kind, operation } of operations)
+        if (kind === "change") texts.add((operation as ClusterChange).config);
+      if (seq >= last) break;
+    }
+    return [...texts];
+  });
 
 test("an unreachable replica needs an override that each approver accepts, and it follows later", async () => {
   await site.createCluster({}, LIMIT);
@@ -222,8 +235,10 @@ test("an unreachable replica needs an override that each approver accepts, and i
   for (const id of [0, 1, 2]) await site.ok(`${sign}${id} --override 3`);
   await site.ok("cluster abandon apply @stuck.json --dir @old");
   expect(await results).toEqual(["ABANDONED"]);
-  // One block records the decision, and the next one records the override.
-  expect((await site.submit("old", 1)).seq).toBe(4);
+  expect(await changesUpTo((await site.submit("old", 1)).seq)).toEqual([
+    expect.stringMatching(/^abandon operation 0 of bundle 0 in block 1 with batch \w+$/),
+    expect.stringMatching(/^abandon operation 0 .*; this may contradict a receipt from replicas 3$/),
+  ]);
 
   await site.start("old/replica-3");
   await until(() => site.replicas[3]?.status().halted?.includes("does not end"));
