@@ -66,7 +66,8 @@ export class GrownCluster extends Site {
     await ofTwin.close();
 
     await this.start("old", { app, transport: this.liar.transport, trace: true });
-    this.client = await connect({ cluster: this.path("old/cluster.json"), key: admin });
+    // The commands and the bundles open sessions of the same key, so this client checks its own after every pause.
+    this.client = await connect({ cluster: this.path("old/cluster.json"), key: admin, timeouts: { sessionIdleMs: 1 } });
     await history(this.client, TRUE);
     const joining = [1, 2, 3];
     for (const id of joining)

@@ -107,11 +107,9 @@ const LIBRARY: Record<string, Reader> = {
   ],
   "client.submitMany": truthful("reply", ({ site }) => site.client.submitMany([TRUE, TRUE])),
   "client.forward": truthful("reply", async ({ site }) => site.client.forward(site.bundle(TRUE))),
-  "client.forwardForReceipt": truthful("reply", async ({ site }) => {
-    // Each bundle opens a session of the client's own key, which would evict the client's if that stayed idle.
-    await site.client.submit(TRUE);
-    return site.client.verify(await site.client.forwardForReceipt(site.bundle(TRUE)));
-  }),
+  "client.forwardForReceipt": truthful("reply", async ({ site }) =>
+    site.client.verify(await site.client.forwardForReceipt(site.bundle(TRUE))),
+  ),
   "client.change": [
     "reply",
     ({ site }) =>
@@ -201,9 +199,11 @@ const COMMANDS: Record<string, Reader> = {
     expect(block["hash"]).toBe(await trueHash(site, 4));
     return block;
   }),
-  "narses read, with --prefix": truthful("head snapshot follow", ({ site }) =>
-    command(site, "read v --prefix --app @liar.mjs"),
-  ),
+  "narses read, with --prefix": truthful("head snapshot follow", async ({ site }) => {
+    // The command follows only the blocks after the last checkpoint, so the chain must not stay at one.
+    await site.client.submit(TRUE);
+    return command(site, "read v --prefix --app @liar.mjs");
+  }),
   "narses timers": [
     "head follow",
     async ({ site }) =>

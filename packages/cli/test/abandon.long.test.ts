@@ -209,7 +209,7 @@ test("an endless operation is named although the replica replays a slow block be
   expect(await results).toEqual(["ABANDONED"]);
 });
 
-/** The numbers of these blocks vary, because a primary that has restarted may order a retransmitted bundle again. */
+/** Lists the distinct changes in the chain. A primary that has restarted may order a retransmitted bundle twice. */
 const changesUpTo = (last: number): Promise<string[]> =>
   withConnection({ dir: site.path("old"), timeout: 120 }, {}, async ({ client }) => {
     const texts = new Set<string>();
